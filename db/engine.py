@@ -3,8 +3,9 @@
 With SQLite, the live tables (journal, ballot box, accounts, sessions, audit) have their own file,
 so an import in the office never delays a vote. Several hubs share one PostgreSQL.
 
-Read with `engine.connect()`. Write with `write(engine)`, which takes the write lock first, so what
-the transaction reads is still true at its commit. Never hash a password inside `write`.
+A page reads with `request.db` (see `reader.py`), and other code with `engine.connect()`. Write with
+`write(engine)`, which takes the write lock first, so what the transaction reads is still true at
+its commit. Never hash a password inside `write`.
 """
 
 import os
@@ -198,14 +199,14 @@ def _decode_leniently(content: bytes) -> str:
 
 def _begin(connection: Connection) -> None:
     statement = connection.get_execution_options().get("begin", "BEGIN")
-    if statement == "BEGIN":  # it touches no file and cannot fail, and a page needs ten of them
+    if statement == "BEGIN":  # it touches no file and cannot fail
         connection.connection.execute(statement)
-    else:
+    elif statement:
         connection.exec_driver_sql(statement)
 
 
 def _begin_in_turn(connection: Connection) -> None:
-    if connection.get_execution_options().get("begin", "BEGIN") == "BEGIN":
+    if connection.get_execution_options().get("begin", "BEGIN") in ("BEGIN", ""):
         _begin(connection)
         return
     with in_turn(str(connection.engine.url.database)):

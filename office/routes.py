@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import BaseRoute, Mount, Route, WebSocketRoute
 
+from db.reader import read_scope
 from hub.auth.restores import REVIEW_PATH
 from hub.catalogue import meeting_wording
 from hub.errors import UserError
@@ -21,7 +22,6 @@ from office.delegation.routing import allowed_at, serve_in_workspace
 from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import MODULES_PAGE, call_with_profile, module_on
-from office.kit.council.serving import serving
 from office.kit.council.store import last_profile, load_profile
 from office.kit.files import viruses
 from office.kit.formats import parse_id
@@ -141,7 +141,7 @@ def _scan_first(page: Page, handler: Handler, request: PageRequest) -> Response:
 def _serve(page: Page, handler: Handler, request: PageRequest) -> Response:
     # A whole hall requests the shelf's pages at once, and they do not depend on the profile.
     read = last_profile if page.path.startswith("/shelf") else load_profile
-    with serving(request.site.office):
+    with read_scope(request.site.office):
         return call_with_profile(read(request.site.office), _call_if_on, page, handler, request)
 
 

@@ -5,11 +5,13 @@ from datetime import date
 from typing import cast
 
 from msgspec import Struct, structs
+from sqlalchemy import Connection
 from starlette.concurrency import run_in_threadpool
 from starlette.datastructures import FormData
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
+from db.reader import reader_of
 from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
@@ -72,6 +74,11 @@ class PageRequest(Struct, frozen=True, kw_only=True):
     def origin(self) -> str:
         """The origin for absolute links. It comes from the settings, never from the request."""
         return self.site.auth.settings.public_origins[0]
+
+    @property
+    def db(self) -> Connection:
+        """The request's connection for reading the office's database."""
+        return reader_of(self.site.office)
 
     @property
     def today(self) -> date:

@@ -119,9 +119,9 @@ def _review(
 
     The question is skipped if the office's database fails.
     """
-    with suppress(SQLAlchemyError), request.site.office.connect() as connection:
-        departure = departure_of(connection, request, person, roles=roles, closing=closing)
-        handover.review(connection, departure)
+    with suppress(SQLAlchemyError):
+        departure = departure_of(request.db, request, person, roles=roles, closing=closing)
+        handover.review(request.db, departure)
 
 
 def _unlock(request: PageRequest, person: str) -> Response:

@@ -20,9 +20,8 @@ from office.kit.roles import ADMINISTRATOR
 def page(request: PageRequest) -> Response:
     """Show what somebody holds, whether or not they have left."""
     everything = request.user.may(ADMINISTRATOR)
-    with request.site.office.connect() as connection:
-        departure = _departure(connection, request)
-        listings = handover.list_holdings(connection, departure, everything=everything)
+    departure = _departure(request.db, request)
+    listings = handover.list_holdings(request.db, departure, everything=everything)
     return handover.render_listings(departure, listings)
 
 

@@ -48,23 +48,20 @@ def _ended_roles(request: PageRequest) -> Iterator[Todo]:
 def _unattended_work(request: PageRequest) -> Iterator[Todo]:
     """Yield a line for each person who holds open work and cannot attend to it."""
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        for person in sorted(connection.scalars(_holders(request.today))):
-            departure = departure_of(connection, request, person)
-            counts = {
-                holding.label: sum(thing.lost for thing in holding.find(connection, departure))
-                for holding in holdings()
-                if holding.unattended
-            }
-            if person in departure.names and any(counts.values()):
-                yield Todo(
-                    title=t("accounts.unattended", name=departure.names[person]),
-                    detail=" · ".join(
-                        f"{t(key)}: {count}" for key, count in counts.items() if count
-                    ),
-                    path=f"/office/people/{quote(person)}/holdings",
-                    act=t("holdings.hand_over"),
-                )
+    for person in sorted(request.db.scalars(_holders(request.today))):
+        departure = departure_of(request.db, request, person)
+        counts = {
+            holding.label: sum(thing.lost for thing in holding.find(request.db, departure))
+            for holding in holdings()
+            if holding.unattended
+        }
+        if person in departure.names and any(counts.values()):
+            yield Todo(
+                title=t("accounts.unattended", name=departure.names[person]),
+                detail=" · ".join(f"{t(key)}: {count}" for key, count in counts.items() if count),
+                path=f"/office/people/{quote(person)}/holdings",
+                act=t("holdings.hand_over"),
+            )
 
 
 @cached_sql

@@ -60,9 +60,8 @@ def summarize(
     """Return whether a connection is set up and working, with its last error."""
     if not service.is_set_up(settings):
         return ConnectionSummary(service, "off")
-    with request.site.office.connect() as connection:
-        query = select(connection_status).filter_by(name=service.name)
-        status = fetch_first(connection, ConnectionStatus, query)
+    query = select(connection_status).filter_by(name=service.name)
+    status = fetch_first(request.db, ConnectionStatus, query)
     if status is None:
         return ConnectionSummary(service, "untested")
     state = "working" if status.failing_since is None else "failing"

@@ -61,8 +61,7 @@ def _check_server(_office: Engine, settings: Settings) -> None:
 
 def _render(request: PageRequest, form: SettingsForm, error: UserError | None = None) -> Response:
     query = select(mailbox.c.address).where(mailbox.c.person == request.session.person)
-    with request.site.office.connect() as connection:
-        own_address = connection.scalar(query) or ""
+    own_address = request.db.scalar(query) or ""
     recipient = request.form.get("recipient", own_address)
     return render_connection(request, form, error, "admin/mail.html", recipient=recipient)
 

@@ -115,8 +115,7 @@ class SettingsForm:
 
     def _load(self) -> None:
         """Read the stored settings again."""
-        with self._request.site.office.connect() as connection:
-            self._rows = store.read_rows(connection)
+        self._rows = store.read_rows(self._request.db)
         self.settings = store.with_stored(self._request.site.auth.settings, self._rows)
 
     def _changes(self) -> dict[str, Any]:

@@ -112,14 +112,13 @@ def _load(request: PageRequest, settings: Settings) -> dict[str, object]:
     state = f"{nonce}-{_sign(request, 'zalo state', nonce)}"
     verifier = _sign(request, "zalo verifier", nonce)
     by_state = select(messages.c.state, func.count()).group_by(messages.c.state)
-    with request.site.office.connect() as connection:
-        return {
-            "callback": callback_url,
-            "permission": client.permission_url(settings, callback_url, state, verifier),
-            "connected": tokens.is_connected(connection, settings),
-            "recipients": connection.scalar(select(func.count()).where(~consents.c.refused)),
-            "counts": {row[0]: row[1] for row in connection.execute(by_state)},
-        }
+    return {
+        "callback": callback_url,
+        "permission": client.permission_url(settings, callback_url, state, verifier),
+        "connected": tokens.is_connected(request.db, settings),
+        "recipients": request.db.scalar(select(func.count()).where(~consents.c.refused)),
+        "counts": {row[0]: row[1] for row in request.db.execute(by_state)},
+    }
 
 
 CONNECTION = ServiceConnection(

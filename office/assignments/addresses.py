@@ -68,13 +68,12 @@ def address_book(request: PageRequest, subject: str = "") -> dict[str, Any] | No
     names = select(unit.c.name)
     current = names.where(unit.c.last_day.is_(None) | (unit.c.last_day >= request.today))
     staffed = names.join_from(unit, post).where(post_is_staffed(request.today))
-    with request.site.office.connect() as connection:
-        return {
-            "known": {row.name: row.address for row in connection.execute(select(contacts))},
-            "current": set(connection.scalars(current)),
-            "staffed": set(connection.scalars(staffed)),
-            "listed": set(connection.scalars(names.where(UNITS.visible(request)))),
-        }
+    return {
+        "known": {row.name: row.address for row in request.db.execute(select(contacts))},
+        "current": set(request.db.scalars(current)),
+        "staffed": set(request.db.scalars(staffed)),
+        "listed": set(request.db.scalars(names.where(UNITS.visible(request)))),
+    }
 
 
 def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
@@ -92,8 +91,7 @@ def unit_section(request: PageRequest, subject: str) -> dict[str, Any] | None:
     """Return the address form for a unit's page, or None if the user is not of the Office."""
     if not request.user.may(OFFICE):
         return None
-    with request.site.office.connect() as connection:
-        name = get_or_404(connection, Unit, Subject.parse(subject).id).name
+    name = get_or_404(request.db, Unit, Subject.parse(subject).id).name
     return _form_context(request, name)
 
 
@@ -121,10 +119,9 @@ def edit(request: PageRequest) -> Response:
 
 def _form_context(request: PageRequest, body: str) -> dict[str, Any]:
     """Return the address form, with the counts of the body's links and open work."""
-    with request.site.office.connect() as connection:
-        address = address_of(connection, body)
-        count = len(links_at(connection, body, address, with_copied=True))
-        owed = count_open_work(connection, body)
+    address = address_of(request.db, body)
+    count = len(links_at(request.db, body, address, with_copied=True))
+    owed = count_open_work(request.db, body)
     form = BodyAddressForm(request.user.language, request.form or None, {"address": address})
     action = f"{PATH}/edit?{urlencode({'body': body})}"
     ticked = {name for name in ("mail", "revoke") if name in request.form}

@@ -89,17 +89,15 @@ class LinkPanel(Struct, frozen=True):
         log = log.where(events.c.kind == self.links.kind).order_by(events.c.id.desc())
         if before := parse_id(request.query.get("before", "")):
             log = log.where(events.c.id < before)
-        with request.site.office.connect() as connection:
-            target = self.target(connection, request)
-            context = self.deliveries(connection, target.subject, target.body, request.now)
-            address = address_of(connection, target.addressee)
-            context["earlier"] = earlier_address(connection, target.addressee)
-            context["counts"] = {
-                link.id: len(links_at(connection, link.body, link.address))
-                for link in context["links"]
-            }
-            log = log.where(self.links.subject == target.subject).limit(EVENTS_PER_PAGE + 1)
-            rows = fetch_all(connection, LinkEvent, log)
+        target = self.target(request.db, request)
+        context = self.deliveries(request.db, target.subject, target.body, request.now)
+        address = address_of(request.db, target.addressee)
+        context["earlier"] = earlier_address(request.db, target.addressee)
+        context["counts"] = {
+            link.id: len(links_at(request.db, link.body, link.address)) for link in context["links"]
+        }
+        log = log.where(self.links.subject == target.subject).limit(EVENTS_PER_PAGE + 1)
+        rows = fetch_all(request.db, LinkEvent, log)
         return context | {
             "target": target,
             "form": AddressForm(request.user.language, None, {"address": address}),

@@ -215,8 +215,7 @@ class Links(Struct, frozen=True, kw_only=True):
         """Return the page on which a link's holder agrees to Zalo messages, or stops them."""
 
         def handler(request: PageRequest) -> Response:
-            with request.site.office.connect() as connection:
-                link = self.authenticate(request, connection)
+            link = self.authenticate(request, request.db)
             return link_consent(request, link.address)
 
         page = Page(f"{self.keys.path}/{{key}}/zalo", ANYBODY, handler, handler, doors=())
@@ -225,8 +224,7 @@ class Links(Struct, frozen=True, kw_only=True):
     def _serve(self, handler: Handler, request: PageRequest) -> Response:
         """Answer a request on a link, and log what came of it, even if it is refused."""
         has_key = self.keys.opens(self.table, request.path["key"], 0)  # even an expired one
-        with request.site.office.connect() as connection:
-            link = connection.scalar(select(self.table.c.id).where(has_key))
+        link = request.db.scalar(select(self.table.c.id).where(has_key))
         if link is None:
             raise UserError("assignments.link_closed")
         action = Action.REFUSED

@@ -49,9 +49,8 @@ class _PressingItem(Record, frozen=True):
 def index(request: PageRequest) -> Response:
     """Show what is owed of all kinds."""
     owed = [_owed(kind, request) for kind in _worklists(request)]
-    with request.site.office.connect() as connection:
-        total = sum(_count(connection, selection) for selection in owed)
-        page = _page(request, connection, owed, "owed", total)
+    total = sum(_count(request.db, selection) for selection in owed)
+    page = _page(request, owed, "owed", total)
     return render(request, "assignments/list.html", kind=None, home=PATH, **page)
 
 
@@ -73,15 +72,13 @@ def list_context(
     if view not in views:
         view = "owed"
     selections = {name: Selection(kind, visible & condition) for name, condition in views.items()}
-    with request.site.office.connect() as connection:
-        counts = {name: _count(connection, selection) for name, selection in selections.items()}
-        page = _page(request, connection, [selections[view]], view, counts[view])
+    counts = {name: _count(request.db, selection) for name, selection in selections.items()}
+    page = _page(request, [selections[view]], view, counts[view])
     return page | {"kind": kind, "counts": counts}
 
 
 def count_owed(kind: Worklist, request: PageRequest) -> int:
-    with request.site.office.connect() as connection:
-        return _count(connection, _owed(kind, request))
+    return _count(request.db, _owed(kind, request))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
@@ -96,8 +93,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             func.count().over().label("total"),
         ).where(_owed(kind, request).condition)
         query = query.order_by(*_by_deadline(query.selected_columns)).limit(NAMED_TODAY + 1)
-        with request.site.office.connect() as connection:
-            items = fetch_all(connection, _PressingItem, query)
+        items = fetch_all(request.db, _PressingItem, query)
         for item in items[:NAMED_TODAY]:
             code = kind.format_code(item.code)
             yield Todo(
@@ -137,18 +133,18 @@ def _by_deadline(columns: Any) -> list[ColumnElement[Any]]:
 
 
 def _page(
-    request: PageRequest, connection: Connection, selections: list[Selection], view: str, total: int
+    request: PageRequest, selections: list[Selection], view: str, total: int
 ) -> dict[str, Any]:
     """Return the template's values for one page of the list.
 
     The page is sorted and cut by ids and deadlines alone. Each kind then loads its rows of it.
     """
     paginator = Paginator(request, total, PAGE_SIZE, first=0)
-    keys = _sorted_keys(connection, selections, view, paginator.offset) if total else []
+    keys = _sorted_keys(request.db, selections, view, paginator.offset) if total else []
     rows = {}
     for kind, _ in selections:
         ids = [id for prefix, id in keys if prefix == kind.prefix]
-        for row in kind.load(request, connection, ids) if ids else ():
+        for row in kind.load(request, request.db, ids) if ids else ():
             rows[kind.prefix, row["id"]] = (kind, row)
     return {
         "rows": [rows[key] for key in keys if key in rows],

@@ -23,7 +23,7 @@ from office.assignments import mail
 from office.assignments.contacts import heads_of
 from office.assignments.kinds import OwedItem, Reminders, assignment_kinds, load_owed
 from office.assignments.rules import CLOCK_LEAP, counts_as_sent, escalates, is_pressing
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.reminder_days import step_due
 from office.deadlines.rules import Works, last_day, reminder_day
 from office.kit.database.records import Record, fetch_all
@@ -110,7 +110,7 @@ def next_reminder(connection: Connection, kind: Reminders, id: int, today: date)
     schedules = kind.steps(connection)
     steps = schedules.get(item.unit, schedules[None])
     marks = _marks(connection, kind, query).get(id, [])
-    works = Deadlines(connection).works
+    works = load_deadlines(connection).works
     soonest = last_day(today, 0, working=False, works=works)
     days = (max(soonest, reminder_day(item.due, step, works)) for step in steps)
     return next((day for day in days if _step_on(day, item, steps, marks, works) is not None), None)
@@ -126,7 +126,7 @@ def _pending(
     latest_due = today - timedelta(days=earliest) + LONGEST_HOLIDAYS
     query = kind.items.where(columns.due <= latest_due, *conditions)
     marks = _marks(connection, kind, query)
-    works = cache(Deadlines(connection).works)
+    works = cache(load_deadlines(connection).works)
     pending = []
     for item in load_owed(connection, query.order_by(columns.due, columns.id)):
         steps = schedules.get(item.unit, schedules[None])

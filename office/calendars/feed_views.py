@@ -74,8 +74,7 @@ def _calendar(request: PageRequest, query: CalendarQuery, home: str) -> Response
     """Return a query's own entries as an iCalendar download. They link to the page `home`."""
     origin = request.site.auth.settings.public_origins[0]
     mark = paper_mark(request)
-    with request.site.office.connect() as connection:
-        ids = CalendarIds(connection, request.site.auth.settings)
+    ids = CalendarIds(request.db, request.site.auth.settings)
     appointments = (
         Appointment(
             uid=entry.uid or ids.of(entry.event or entry.key),

@@ -125,8 +125,7 @@ def line(request: PageRequest) -> Response:
 
     if day := save_form(request, build, save):
         return request.redirect(f"{PATH}?day={date.fromordinal(day)}&saved")
-    with request.site.office.connect() as connection:
-        form = build(connection)
+    form = build(request.db)
     return render_form(request, form, "calendars/line.html", is_new="id" not in request.path)
 
 
@@ -151,10 +150,9 @@ def _get_line(connection: Connection, request: PageRequest) -> ScheduleLine | No
 
 def _candidates(request: PageRequest) -> dict[str, str]:
     """Return the names of the bodies' members, the Standing Committee first, and all delegates."""
-    with request.site.office.connect() as connection:
-        bodies = list_bodies(connection, request.today).values()
-        roster = roster_of(council_on(connection, request.site, request.today))
-        unable = find_unable(connection, request.site, Action.WORK, request.today)
+    bodies = list_bodies(request.db, request.today).values()
+    roster = roster_of(council_on(request.db, request.site, request.today))
+    unable = find_unable(request.db, request.site, Action.WORK, request.today)
     delegates = {person.id: person.listed for person in roster}
     names = accounts.names(request.site.auth) | delegates
     people = (*(person for body in bodies for person in body.members), *delegates)

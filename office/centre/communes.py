@@ -54,19 +54,16 @@ def line_of(name: str, received: ReceivedTotals | None, year: int) -> CommuneLin
 def has_communes(request: PageRequest) -> bool:
     if not request.site.auth.settings.exchanges:  # every page asks, so spare most the query
         return False
-    with request.site.office.connect() as connection:
-        return is_listed_as(connection, Relation.COMMUNE)
+    return is_listed_as(request.db, Relation.COMMUNE)
 
 
 def shared_totals(request: PageRequest) -> SharedTotals:
     """Return a line for each commune, and for each total the values that were shared."""
     year = request.today.year
-    with request.site.office.connect() as connection:
-        shared = {each.code: each for each in fetch_all(connection, ReceivedTotals, select(totals))}
-        lines = [
-            line_of(commune.name, shared.get(commune.code), year)
-            for commune in communes_of(connection)
-        ]
+    shared = {each.code: each for each in fetch_all(request.db, ReceivedTotals, select(totals))}
+    lines = [
+        line_of(commune.name, shared.get(commune.code), year) for commune in communes_of(request.db)
+    ]
     columns = {
         total: [line.counts[total] for line in lines if total in line.counts] for total in TOTALS
     }

@@ -143,14 +143,13 @@ def page(request: PageRequest) -> Response:
 
 def _overview(request: PageRequest) -> Response:
     """Show what is overdue now, the monthly chart, and the decisions that wait."""
-    with request.site.office.connect() as connection:
-        choice = PageScope(connection, request)
-        overview = count_overview(choice.figures)
-        values: dict[str, object] = {
-            "scopes": choice.scopes(),
-            "decisions": decisions(connection, request.today),
-            "verdicts": verdict_counts(connection, request.today),
-        }
+    choice = PageScope(request.db, request)
+    overview = count_overview(choice.figures)
+    values: dict[str, object] = {
+        "scopes": choice.scopes(),
+        "decisions": decisions(request.db, request.today),
+        "verdicts": verdict_counts(request.db, request.today),
+    }
     if has_communes(request):
         values["communes"] = shared_totals(request)
     return render(
@@ -173,16 +172,15 @@ def _table(request: PageRequest) -> Response:
     """Show a period's figures. `?with=` chooses the period to compare, and `?show=` a section."""
     period = parse_period(request.query.get("period", ""), request.today)
     against, show = request.query.get("with", ""), request.query.get("show", "")
-    with request.site.office.connect() as connection:
-        choice = PageScope(connection, request)
-        sheet = PeriodTable(choice, period, against)
-        values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
-        # These read many cases, so they are counted only on request.
-        if show == "decisions":
-            values["decisions"] = decisions(connection, request.today)
-        if show == "ratings" and not for_delegation():  # feedback is the council's work
-            values["ratings"] = rank_bodies(ratings(choice.figures, period))
-            values["ratings_link"] = partial(sheet.link, Work.FEEDBACK, Category.DUE)
+    choice = PageScope(request.db, request)
+    sheet = PeriodTable(choice, period, against)
+    values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
+    # These read many cases, so they are counted only on request.
+    if show == "decisions":
+        values["decisions"] = decisions(request.db, request.today)
+    if show == "ratings" and not for_delegation():  # feedback is the council's work
+        values["ratings"] = rank_bodies(ratings(choice.figures, period))
+        values["ratings_link"] = partial(sheet.link, Work.FEEDBACK, Category.DUE)
     values |= {"period": period, "against": against, "show": show, "columns": COLUMNS}
     return render(
         request,
@@ -200,14 +198,13 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the leaders' to-do for long overdue feedback. No other module asks them for it."""
     if not request.user.may(LEADERS):
         return
-    with request.site.office.connect() as connection:
-        earliest = func.min(shape_of(Work.FEEDBACK, request.today).owed_by)
-        counted = Figures(connection, request.today).cases(
-            Work.FEEDBACK, None, Category.OPEN, func.count(), earliest
-        )
-        count, due = connection.execute(
-            counted.where(step_of(Work.FEEDBACK, request.today) == "escalate")
-        ).one()
+    earliest = func.min(shape_of(Work.FEEDBACK, request.today).owed_by)
+    counted = Figures(request.db, request.today).cases(
+        Work.FEEDBACK, None, Category.OPEN, func.count(), earliest
+    )
+    count, due = request.db.execute(
+        counted.where(step_of(Work.FEEDBACK, request.today) == "escalate")
+    ).one()
     if count:
         decision = Decision(Work.FEEDBACK, "escalate", count, 0, [])
         language = request.user.language

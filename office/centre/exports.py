@@ -38,11 +38,10 @@ Rows = list[list[Any]]
 
 def export_list(request: PageRequest) -> Response:
     kind, language = _kind(request), request.user.language
-    with request.site.office.connect() as connection:
-        chosen = Selection(PageScope(connection, request), request.query)
-        if chosen.count() > MOST:
-            raise UserError("centre.too_many", limit=format_number(language, MOST))
-        result, note = chosen.rows(0, MOST), _note(request, chosen.choice, *about(chosen))
+    chosen = Selection(PageScope(request.db, request), request.query)
+    if chosen.count() > MOST:
+        raise UserError("centre.too_many", limit=format_number(language, MOST))
+    result, note = chosen.rows(0, MOST), _note(request, chosen.choice, *about(chosen))
     titled = reads_titles(actor_of(request), Work.INCOMING)
     rows = [_line(chosen, row, titled=titled, worded=kind == "xlsx") for row in result]
     if kind == "csv":
@@ -60,11 +59,10 @@ def export_table(request: PageRequest) -> Response:
     """Send a period's figures by kind of work. An XLSX file also has them by body."""
     kind, t = _kind(request), partial(text, request.user.language)
     period = parse_period(request.query.get("period", ""), request.today)
-    with request.site.office.connect() as connection:
-        sheet = PeriodTable(PageScope(connection, request), period)
-        bodies = {
-            entry: sheet.figures.by_body(entry, period) for entry in sheet.totals if kind == "xlsx"
-        }
+    sheet = PeriodTable(PageScope(request.db, request), period)
+    bodies = {
+        entry: sheet.figures.by_body(entry, period) for entry in sheet.totals if kind == "xlsx"
+    }
     if kind == "csv":
         head = ["period", "work", *COLUMNS, "percent", "taken_on"]
         lines: Rows = [

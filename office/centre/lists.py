@@ -37,13 +37,12 @@ def page(request: PageRequest) -> Response:
     """Show one page of the list that the URL selects, or a longer one for `?print`."""
     printing = "print" in request.query
     most = PRINTED if printing else A_PAGE
-    with request.site.office.connect() as connection:
-        chosen = Selection(PageScope(connection, request), request.query)
-        count = chosen.count()
-        paginator = Paginator(request, count, most)
-        rows = chosen.rows(paginator.offset, most)
-        titled = reads_titles(actor_of(request), Work.INCOMING)
-        values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
+    chosen = Selection(PageScope(request.db, request), request.query)
+    count = chosen.count()
+    paginator = Paginator(request, count, most)
+    rows = chosen.rows(paginator.offset, most)
+    titled = reads_titles(actor_of(request), Work.INCOMING)
+    values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
     lines = [
         (row, summarize_work(request.user.language, Work(row.work), row, titled=titled))
         for row in rows

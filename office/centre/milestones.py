@@ -24,7 +24,7 @@ from office.centre.tables import days
 from office.centre.work_kinds import PAPERS, VERIFICATIONS
 from office.convening.rules import events_of
 from office.convening.session_deadlines import documents_due
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.tables import documents
 from office.incoming.tables import State as PaperState
 from office.incoming.tables import incoming
@@ -124,7 +124,7 @@ def _deadlines(
         return dict.fromkeys((PAPERS, VERIFICATIONS))
     return {
         PAPERS: documents_due(connection, meeting, opening).day,
-        VERIFICATIONS: Deadlines(connection).before("verification_report", opening).day,
+        VERIFICATIONS: load_deadlines(connection).before("verification_report", opening).day,
     }
 
 

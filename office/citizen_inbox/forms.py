@@ -5,8 +5,6 @@ action: to make it a petition, a letter (complaint or denunciation), a report of
 a message to a delegate, or to reply or decline.
 """
 
-from sqlalchemy import Connection
-
 from hub.web.requests import PageRequest
 from office.citizen_inbox.operations import without_sender
 from office.citizen_inbox.rules import Kind, Way
@@ -58,14 +56,12 @@ class DeclineForm(Form):
     erase = ChoiceField("citizen_inbox.erase", YES_NO, default="no", width=6)
 
 
-def form_for(
-    way: Way, connection: Connection, request: PageRequest, item: ReceivedItem, content: Content
-) -> Form:
+def form_for(way: Way, request: PageRequest, item: ReceivedItem, content: Content) -> Form:
     """Return a way's form, filled from `content`, which is empty if the clerk may not see it."""
     language, sent = request.user.language, request.form or None
     place = content.details.get("place", "")
     if way == Way.PETITION:
-        return OnlinePetitionForm(connection, request, without_sender(content, content.text), place)
+        return OnlinePetitionForm(request.db, request, without_sender(content, content.text), place)
     if way == Way.LETTER:
         letter_form = SealedLetterForm if item.kind == Kind.DENUNCIATION else LetterForm
         return letter_form(language, sent, None if sent else _letter_values(item, content))
@@ -73,7 +69,7 @@ def form_for(
         return ReportForm(language, sent, None if sent else {"said": content.text, "place": place})
     if way == Way.DELEGATE:
         form = DelegateForm(language, sent)
-        form.delegate.choices = recipients(connection, request.now)
+        form.delegate.choices = recipients(request.db, request.now)
         return form
     return ReplyForm(language, sent) if way == Way.REPLY else DeclineForm(language, sent)
 

@@ -85,10 +85,9 @@ def look(request: PageRequest) -> Response:
 
 def download(request: PageRequest) -> Response:
     """Send a submission's file, unless its sender is protected."""
-    with request.site.office.connect() as connection:
-        item = _get_item(connection, request)
-        if queries.protected_writer(connection, item):
-            raise NotFound
+    item = _get_item(request.db, request)
+    if queries.protected_writer(request.db, item):
+        raise NotFound
     return send_sealed(request, item.id, parse_id(request.path["file"]))
 
 
@@ -134,12 +133,11 @@ def _kind_when_taken(connection: Connection, submission: int) -> Kind:
 def _perform(request: PageRequest) -> bool:
     """Carry out the chosen action. Return False if its form has errors."""
     way = or_404(_chosen_way(request))
-    with request.site.office.connect() as connection:
-        item = or_404(queries.find(connection, parse_id(request.path["id"])))
-        form = form_for(way, connection, request, item, Content())
-        may_copy = way in _allowed_ways(connection, request, item)
-        if not (form.accepted() and _may_send(connection, request, item, form)):
-            return False
+    item = or_404(queries.find(request.db, parse_id(request.path["id"])))
+    form = form_for(way, request, item, Content())
+    may_copy = way in _allowed_ways(request.db, request, item)
+    if not (form.accepted() and _may_send(request, item, form)):
+        return False
     operation = _prepare(request, way, item, form) if may_copy else None
 
     def work(tx: Change) -> bool:
@@ -154,7 +152,7 @@ def _perform(request: PageRequest) -> bool:
     return bool(run_idempotent(request, work))
 
 
-def _may_send(connection: Connection, request: PageRequest, item: ReceivedItem, form: Form) -> bool:
+def _may_send(request: PageRequest, item: ReceivedItem, form: Form) -> bool:
     """Return whether a reply is free of apparent personal data, or the clerk has confirmed it.
 
     Other forms always pass. A denouncer's name is flagged like any other, or the missing warning
@@ -162,9 +160,9 @@ def _may_send(connection: Connection, request: PageRequest, item: ReceivedItem, 
     """
     if not isinstance(form, ReplyForm):
         return True
-    protected = queries.protected_writer(connection, item)
+    protected = queries.protected_writer(request.db, item)
     settings = request.site.auth.settings
-    reader = None if protected else store.content_of(connection, settings, item).reader
+    reader = None if protected else store.content_of(request.db, settings, item).reader
     return may_send(form, "reply", request.form, reader)
 
 
@@ -195,26 +193,25 @@ def _render(
     A protected one is readable only with `reason`, which is given after a look has been logged.
     """
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        item = _get_item(connection, request)
-        protected = queries.protected_writer(connection, item) is not None
-        readable = not protected or reason is not None
-        content = store.content_of(connection, settings, item) if readable else Content()
-        ways = _allowed_ways(connection, request, item)
-        chosen = _chosen_way(request) or USUAL_WAY.get(Kind(item.kind))
-        # A form that a colleague has overtaken comes back too, so that its text is not lost.
-        way = chosen if chosen in ways or request.form else None
-        form = form_for(way, connection, request, item, content) if way else None
-        values = {
-            "files": files_of(connection, item.id) if readable else (),
-            "trail": follow(connection, item),
-            "merged": messages.merged_into_petition(connection, item.id),
-            "permitted": has_permit(connection, request.session.person),
-            "waiting": queries.count_waiting(connection),
-            "oldest": queries.oldest_waiting(connection),
-        }
-        if form is not None and request.form and form.accepted():
-            _may_send(connection, request, item, form)
+    item = _get_item(request.db, request)
+    protected = queries.protected_writer(request.db, item) is not None
+    readable = not protected or reason is not None
+    content = store.content_of(request.db, settings, item) if readable else Content()
+    ways = _allowed_ways(request.db, request, item)
+    chosen = _chosen_way(request) or USUAL_WAY.get(Kind(item.kind))
+    # A form that a colleague has overtaken comes back too, so that its text is not lost.
+    way = chosen if chosen in ways or request.form else None
+    form = form_for(way, request, item, content) if way else None
+    values = {
+        "files": files_of(request.db, item.id) if readable else (),
+        "trail": follow(request.db, item),
+        "merged": messages.merged_into_petition(request.db, item.id),
+        "permitted": has_permit(request.db, request.session.person),
+        "waiting": queries.count_waiting(request.db),
+        "oldest": queries.oldest_waiting(request.db),
+    }
+    if form is not None and request.form and form.accepted():
+        _may_send(request, item, form)
     values |= {
         "item": item,
         "content": content,

@@ -13,7 +13,7 @@ from hub.clock import localtime
 from office.citizen_inbox.rules import Kind, State
 from office.citizen_inbox.tables import ReceivedItem, items, switches
 from office.citizen_inbox.trail import follow
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.delegate_messages import queries as messages
 from office.delegate_messages.rules import State as MessageState
 from office.kit.database.records import fetch_first
@@ -44,7 +44,7 @@ def earliest_deadline(connection: Connection) -> date | None:
     Their time limit runs from the day on which they were sent.
     """
     oldest = ITEMS.with_only_columns(items.c.kind, func.min(submissions.c.at)).where(WAITING)
-    deadlines = Deadlines(connection)
+    deadlines = load_deadlines(connection)
     days = (
         deadlines.due(f"{kind}_handling", localtime(at).date()).day
         for kind, at in connection.execute(oldest.group_by(items.c.kind))

@@ -40,13 +40,12 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     done = request.query.get("view") == "done"
     query = queries.ITEMS.where(~queries.WAITING if done else queries.WAITING)
     query = query.order_by(items.c.id.desc() if done else items.c.id)
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query, path=PATH)
-        values = {
-            "waiting": queries.count_waiting(connection),
-            "switched_on": queries.takes_submissions(connection),
-            "lacking": list(_lacking(connection)),
-        }
+    rows, paginator = paginate(request.db, request, query, path=PATH)
+    values = {
+        "waiting": queries.count_waiting(request.db),
+        "switched_on": queries.takes_submissions(request.db),
+        "lacking": list(_lacking(request.db)),
+    }
     listed = [(item, _excerpt(request, item)) for item in map(ReceivedItem.from_row, rows)]
     values["delivered"] = "delivered" in request.query
     shown = {"rows": listed, "refusal": error, "code": request.form.get("code", "")}
@@ -67,23 +66,22 @@ def _lacking(connection: Connection) -> Iterator[tuple[str, str, str]]:
 def find(request: PageRequest) -> Response:
     """Go to the matter behind a code. It is posted, to keep it out of the browser's history."""
     digits = re.sub("[^0-9]", "", request.form.get("code", ""))
-    with request.site.office.connect() as connection:
-        path = _path_of_code(connection, request, digits)
+    path = _path_of_code(request, digits)
     if path is None:
         return index(request, UserError("citizen_inbox.unknown_code"))
     return request.redirect(path)
 
 
-def _path_of_code(connection: Connection, request: PageRequest, digits: str) -> str | None:
+def _path_of_code(request: PageRequest, digits: str) -> str | None:
     """Return the page of the matter behind a submission's or a report's code."""
-    if case := cases.find_by_code(connection, code_in(digits)):
-        trail = follow_case(connection, case.id)
+    if case := cases.find_by_code(request.db, code_in(digits)):
+        trail = follow_case(request.db, case.id)
     else:
-        submission = submission_in(connection, request.site.auth.settings, digits)
-        item = queries.find(connection, submission)
+        submission = submission_in(request.db, request.site.auth.settings, digits)
+        item = queries.find(request.db, submission)
         if item and item.state != State.DELIVERED:
             return f"{PATH}/{item.id}"
-        trail = follow_submission(connection, submission)
+        trail = follow_submission(request.db, submission)
     if trail.letters:
         return f"{letters.PATH}/{trail.letters[0].id}"
     if trail.petitions:
@@ -109,16 +107,14 @@ def switch(request: PageRequest) -> Response:
 
 
 def count_waiting(request: PageRequest) -> int:
-    with request.site.office.connect() as connection:
-        return queries.count_waiting(connection)
+    return queries.count_waiting(request.db)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     if may(actor_of(request), OFFICE_ONLY, None) and (count := count_waiting(request)):
         language = request.user.language
         title = text(language, "citizen_inbox.todo", count=count)
-        with request.site.office.connect() as connection:
-            due = queries.earliest_deadline(connection)
+        due = queries.earliest_deadline(request.db)
         yield Todo(title=title, path=PATH, act=text(language, "citizen_inbox.open_list"), due=due)
 
 
@@ -131,14 +127,13 @@ def origin_of(request: PageRequest, subject: str) -> int | None:
         return None
     parsed = Subject.parse(subject)
     kind, id = parsed.kind, parsed.id
-    with request.site.office.connect() as connection:
-        if kind == "case":
-            made = items.c.feedback == id
-        elif kind == "petition":
-            made = items.c.id.in_(origins.of_petition(connection, id).submissions)
-        else:
-            own = origins.of_letter(connection, id, merged=False).submissions
-            made = items.c.id.in_(own or origins.of_letter(connection, id, merged=True).submissions)
-        first = select(func.min(items.c.id)).where(made, items.c.state == State.ENTERED)
-        submission: int | None = connection.scalar(first)
+    if kind == "case":
+        made = items.c.feedback == id
+    elif kind == "petition":
+        made = items.c.id.in_(origins.of_petition(request.db, id).submissions)
+    else:
+        own = origins.of_letter(request.db, id, merged=False).submissions
+        made = items.c.id.in_(own or origins.of_letter(request.db, id, merged=True).submissions)
+    first = select(func.min(items.c.id)).where(made, items.c.state == State.ENTERED)
+    submission: int | None = request.db.scalar(first)
     return submission

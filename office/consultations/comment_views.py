@@ -48,40 +48,39 @@ def _allowed_views(request: PageRequest) -> tuple[str, ...]:
 
 def index(request: PageRequest, refusal: UserError | None = None, **values: object) -> Response:
     """Show one page of a consultation's comments in one view, such as those that wait."""
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        if consultation.published_at is None:
-            return request.redirect(f"{PATH}/{consultation.id}/draft")
-        parts = queries.by_key(queries.parts_of(connection, consultation.id))
-        counts = {
-            name: queries.count_comments(connection, consultation.id, VIEWS[name])
-            for name in _allowed_views(request)
-        }
-        default_view = next((name for name in counts if counts[name]), "unanswered")
-        view = requested if (requested := request.query.get("view", "")) in counts else default_view
-        ticked = _ticked_by_view(connection, request, consultation.id)
-        if ticked and view not in ticked:  # follow them to where a colleague has moved them
-            view = next(iter(ticked))
-        # By article, so that comments which share an answer stand together.
-        order = {key: at for at, key in enumerate(parts)}
-        on_page = sorted(
-            queries.comments_on(connection, consultation.id, VIEWS[view]),
-            key=lambda comment: order[comment.part],
-        )
-        paginator = Paginator(request, len(on_page), PAGE_SIZE)
-        on_page = list(paginator.slice(on_page))
-        related_views = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
-        moved = [
-            comment
-            for name in related_views
-            for comment in ticked.get(name, ())
-            if comment not in on_page
-        ]
-        on_page = moved + on_page
-        listed = [
-            (comment, comments.wording_of(connection, request.site.auth.settings, comment))
-            for comment in on_page
-        ]
+    consultation = get_consultation(request.db, request)
+    if consultation.published_at is None:
+        return request.redirect(f"{PATH}/{consultation.id}/draft")
+    parts = queries.by_key(queries.parts_of(request.db, consultation.id))
+    counts = {
+        name: queries.count_comments(request.db, consultation.id, VIEWS[name])
+        for name in _allowed_views(request)
+    }
+    default_view = next((name for name in counts if counts[name]), "unanswered")
+    view = requested if (requested := request.query.get("view", "")) in counts else default_view
+    ticked = _ticked_by_view(request, consultation.id)
+    if ticked and view not in ticked:  # follow them to where a colleague has moved them
+        view = next(iter(ticked))
+    # By article, so that comments which share an answer stand together.
+    order = {key: at for at, key in enumerate(parts)}
+    on_page = sorted(
+        queries.comments_on(request.db, consultation.id, VIEWS[view]),
+        key=lambda comment: order[comment.part],
+    )
+    paginator = Paginator(request, len(on_page), PAGE_SIZE)
+    on_page = list(paginator.slice(on_page))
+    related_views = PUBLIC_VIEWS if view in PUBLIC_VIEWS else (view,)
+    moved = [
+        comment
+        for name in related_views
+        for comment in ticked.get(name, ())
+        if comment not in on_page
+    ]
+    on_page = moved + on_page
+    listed = [
+        (comment, comments.wording_of(request.db, request.site.auth.settings, comment))
+        for comment in on_page
+    ]
     context = {
         "consultation": consultation,
         "parts": parts,
@@ -99,16 +98,14 @@ def index(request: PageRequest, refusal: UserError | None = None, **values: obje
     return page(request, "comments", **context)
 
 
-def _ticked_by_view(
-    connection: Connection, request: PageRequest, id: int
-) -> dict[str, list[CommentWithAnswer]]:
+def _ticked_by_view(request: PageRequest, id: int) -> dict[str, list[CommentWithAnswer]]:
     """Return the comments that the form has ticked, by the view in which they now stand."""
     ids = set(map(parse_id, request.form_lists.get("chosen", ())))
     return {
         name: ticked
         for name in _allowed_views(request)
         if ids
-        and (ticked := queries.comments_on(connection, id, VIEWS[name], _COLUMNS.id.in_(ids)))
+        and (ticked := queries.comments_on(request.db, id, VIEWS[name], _COLUMNS.id.in_(ids)))
     }
 
 
@@ -190,9 +187,8 @@ def enter(request: PageRequest) -> Response:
 
     It may arrive after the last day.
     """
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        form = _comment_form(connection, request, consultation.id, {"part": GENERAL})
+    consultation = get_consultation(request.db, request)
+    form = _comment_form(request, consultation.id, {"part": GENERAL})
     if consultation.published_at is None:
         raise NotFound
 
@@ -208,15 +204,14 @@ def enter(request: PageRequest) -> Response:
 def edit(request: PageRequest) -> Response:
     """Approve one comment with personal data taken out, or correct one that is public."""
     settings, restoring = request.site.auth.settings, request.query.get("view") == State.REJECTED
-    with request.site.office.connect() as connection:
-        consultation, comment = (
-            get_consultation(connection, request),
-            _get_comment(connection, request),
-        )
-        sent = comments.original_of(connection, settings, comment)
-        author = comment.author if comment.text else sent.author
-        initial = {"part": comment.part, "author": author, "text": comment.text or sent.masked}
-        form = _comment_form(connection, request, consultation.id, initial)
+    consultation, comment = (
+        get_consultation(request.db, request),
+        _get_comment(request.db, request),
+    )
+    sent = comments.original_of(request.db, settings, comment)
+    author = comment.author if comment.text else sent.author
+    initial = {"part": comment.part, "author": author, "text": comment.text or sent.masked}
+    form = _comment_form(request, consultation.id, initial)
     if comment.submission:  # a citizen's name can be left out, but never added
         form.author.required = False
         if not (author or sent.author):
@@ -242,12 +237,10 @@ def _get_comment(connection: Connection, request: PageRequest) -> CommentWithAns
     return or_404(next(iter(found), None))
 
 
-def _comment_form(
-    connection: Connection, request: PageRequest, id: int, initial: dict[str, str]
-) -> CommentForm:
+def _comment_form(request: PageRequest, id: int, initial: dict[str, str]) -> CommentForm:
     """Return the form for one comment, which offers the parts of consultation `id`."""
     form = CommentForm(request.user.language, request.form or None, initial)
-    parts = queries.by_key(queries.parts_of(connection, id))
+    parts = queries.by_key(queries.parts_of(request.db, id))
     name_of = partial(queries.name_of, request.user.language)
     form.part.choices = {key: name_of(part) for key, part in parts.items()}
     return form

@@ -22,10 +22,9 @@ MAX_FIELDS = 1000  # one for each article
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the confirmed pairs of consulted and adopted parts, or else proposed ones."""
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        parts = [part for part in queries.parts_of(connection, consultation.id) if part.key]
-        outcome = Outcomes(connection, request.now).issued(consultation)
+    consultation = get_consultation(request.db, request)
+    parts = [part for part in queries.parts_of(request.db, consultation.id) if part.key]
+    outcome = Outcomes(request.db, request.now).issued(consultation)
     if outcome is None or not (adopted := outcome.parts):
         return page(request, "pairing", consultation=consultation, adopted=[], refusal=refusal)
     confirmed = outcome.pairs

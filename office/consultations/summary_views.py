@@ -25,10 +25,9 @@ from office.official.files import MAKERS
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the summary as it would read now, and whether the portal has that version."""
-    with request.site.office.connect() as connection:
-        summary = _get_summary(connection, request)
-        filed = queries.summary_of(connection, summary.consultation)
-        current = is_published(connection, summary)
+    summary = _get_summary(request.db, request)
+    filed = queries.summary_of(request.db, summary.consultation)
+    current = is_published(request.db, summary)
     values = {
         "consultation": summary.consultation,
         "summary": summary,
@@ -42,8 +41,7 @@ def as_file(request: PageRequest) -> Response:
     """Download the summary as it would read now, in the format that the address names."""
     if (kind := request.path["format"]) not in MAKERS:
         raise NotFound
-    with request.site.office.connect() as connection:
-        summary = _get_summary(connection, request)
+    summary = _get_summary(request.db, request)
     return download(request, _make_file(request, summary, kind), f"{FILE_NAME}.{kind}")
 
 

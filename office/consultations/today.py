@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Select, func, or_, select
+from sqlalchemy import ColumnElement, Select, func, or_, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -58,9 +58,9 @@ class OpenWork(Record, frozen=True):
     touched: bool  # a comment was moderated or answered after the summary was published
 
 
-def open_work(connection: Connection, request: PageRequest) -> Sequence[OpenWork]:
+def open_work(request: PageRequest) -> Sequence[OpenWork]:
     """Return the user's public consultations, with how many comments wait at each step."""
-    return fetch_all(connection, OpenWork, _work_among(visible(request)))
+    return fetch_all(request.db, OpenWork, _work_among(visible(request)))
 
 
 @cached_sql
@@ -74,8 +74,7 @@ def _work_of(request: PageRequest) -> Sequence[OpenWork]:
         is_organizer(request) or any(post.role in ANSWER.unit for post in actor_of(request).posts)
     ):
         return ()
-    with request.site.office.connect() as connection:
-        return open_work(connection, request)
+    return open_work(request)
 
 
 def has_any(request: PageRequest) -> bool:
@@ -126,13 +125,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _unpaired(request: PageRequest) -> list[queries.Consultation]:
     """Return the consultations whose adopted text is public but not yet paired with the draft."""
-    with request.site.office.connect() as connection:
-        outcomes = Outcomes(connection, request.now)
-        issued = [
-            (consultation, outcomes.issued(consultation))
-            for consultation in queries.consultations_where(connection, SHOWN, visible(request))
-            if consultation.pairing is None or consultation.closes > request.today - _RECHECKED
-        ]
+    outcomes = Outcomes(request.db, request.now)
+    issued = [
+        (consultation, outcomes.issued(consultation))
+        for consultation in queries.consultations_where(request.db, SHOWN, visible(request))
+        if consultation.pairing is None or consultation.closes > request.today - _RECHECKED
+    ]
     return [
         consultation
         for consultation, outcome in issued
@@ -147,8 +145,7 @@ def _needs_summary(request: PageRequest, work: OpenWork) -> bool:
     """
     if not work.touched:
         return not work.summary_at
-    with request.site.office.connect() as connection:
-        consultation, settings = queries.get(connection, work.id), request.site.auth.settings
-        return consultation is not None and not is_published(
-            connection, summarise(connection, settings, consultation)
-        )
+    consultation, settings = queries.get(request.db, work.id), request.site.auth.settings
+    return consultation is not None and not is_published(
+        request.db, summarise(request.db, settings, consultation)
+    )

@@ -45,9 +45,8 @@ def page(request: PageRequest, template: str, **values: object) -> Response:
 
 
 def index(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        listed = queries.consultations_where(connection, visible(request))
-        work = {row.id: row for row in open_work(connection, request)}
+    listed = queries.consultations_where(request.db, visible(request))
+    work = {row.id: row for row in open_work(request)}
     return page(request, "list", listed=listed, work=work)
 
 
@@ -83,20 +82,19 @@ def new(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     """Show or save a consultation's details. Once it is public, personal data must be confirmed."""
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        stored = {
-            "title": consultation.title,
-            "unit": str(consultation.unit or ""),
-            "closes": consultation.closes,
-        }
-        form = DetailsForm(
-            request.user.language, request.form or None, stored | {"about": consultation.about}
-        )
-        form.today, form.unit.choices = (
-            request.today,
-            _units(connection, request, consultation.unit),
-        )
+    consultation = get_consultation(request.db, request)
+    stored = {
+        "title": consultation.title,
+        "unit": str(consultation.unit or ""),
+        "closes": consultation.closes,
+    }
+    form = DetailsForm(
+        request.user.language, request.form or None, stored | {"about": consultation.about}
+    )
+    form.today, form.unit.choices = (
+        request.today,
+        _units(request.db, request, consultation.unit),
+    )
     words = [form.title.data, form.about.data] if consultation.published_at and request.form else []
     if not (request.form and form.accepted()):
         return page(request, "edit", consultation=consultation, form=form, words=words)
@@ -135,13 +133,12 @@ def _details(request: PageRequest, form: NewForm | DetailsForm, title: str) -> o
 
 def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the text split into articles, as the public gets it."""
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        parts, words = (
-            queries.parts_of(connection, consultation.id),
-            _public_words(connection, consultation),
-        )
-        version = version_of(connection, consultation.version)
+    consultation = get_consultation(request.db, request)
+    parts, words = (
+        queries.parts_of(request.db, consultation.id),
+        _public_words(request.db, consultation),
+    )
+    version = version_of(request.db, consultation.version)
     office, settings = request.site.office, request.site.auth.settings
     from_pages = (
         version
@@ -183,8 +180,7 @@ def act(request: PageRequest) -> Response:
 
 def _refuse_private(request: PageRequest) -> None:
     """Refuse a draft that belongs to a closed sitting or to a deleted session."""
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
+    consultation = get_consultation(request.db, request)
     if drafts.is_private(request.site, consultation.session, consultation.item):
         raise UserError("consultations.not_public")
 
@@ -214,9 +210,8 @@ def _public_words(connection: Connection, consultation: Consultation) -> list[st
 def edit_part(request: PageRequest) -> Response:
     """Correct one part before publication: a scan's misreadings, or personal data."""
     index, refusal = parse_id(request.path["number"]) - 1, None
-    with request.site.office.connect() as connection:
-        consultation = get_consultation(connection, request)
-        parts = queries.parts_of(connection, consultation.id)
+    consultation = get_consultation(request.db, request)
+    parts = queries.parts_of(request.db, consultation.id)
     if not 0 <= index < len(parts):
         raise NotFound
 

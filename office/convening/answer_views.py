@@ -33,15 +33,12 @@ def index(request: PageRequest) -> Response:
     """Show each delegate's reply, by delegate group, and whether the quorum will be met."""
     context, today = get_session(request), request.today
     roster, total = roster_of(context.meeting), total_delegates(context.meeting)
-    with request.site.office.connect() as connection:
-        issue = queries.issue_of(connection, context.number)
-        if issue is None:
-            return request.redirect(f"{context.path}/convening")
-        reply_by_person = queries.replies_of(connection, context.number, events_of(context.meeting))
-        recipients, settings = _not_replied(connection, issue, context), request.site.auth.settings
-        reminder = mail.mailing(issue).delivery(
-            connection, settings, reminder_of(today), recipients
-        )
+    issue = queries.issue_of(request.db, context.number)
+    if issue is None:
+        return request.redirect(f"{context.path}/convening")
+    reply_by_person = queries.replies_of(request.db, context.number, events_of(context.meeting))
+    recipients, settings = _not_replied(request.db, issue, context), request.site.auth.settings
+    reminder = mail.mailing(issue).delivery(request.db, settings, reminder_of(today), recipients)
     answers = {
         person: "yes" if reply.attends else "no" for person, reply in reply_by_person.items()
     }
@@ -77,11 +74,10 @@ def reply_form(request: PageRequest, error: UserError | None = None) -> Response
     """Show the form on which the clerk records one delegate's reply."""
     context = get_session(request)
     person = _get_delegate(request, context)
-    with request.site.office.connect() as connection:
-        reply = queries.replies_of(connection, context.number, events_of(context.meeting)).get(
-            person.id
-        )
-        contact = load_contacts(connection).get(person.id)
+    reply = queries.replies_of(request.db, context.number, events_of(context.meeting)).get(
+        person.id
+    )
+    contact = load_contacts(request.db).get(person.id)
     values: dict[str, Any] = {
         "person": person,
         "phone": contact and contact.phone,

@@ -19,9 +19,8 @@ from office.session.start.hooks import ChecklistItem, Phase
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
     """Yield the step "send the notice", which is done unless the notice has changed since."""
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        summons = draft(connection, request, context)
-        issue = issue_of(connection, context.number)
+    summons = draft(request.db, request, context)
+    issue = issue_of(request.db, context.number)
     begun = has_begun(context.meeting)
     sent = issue is not None and (begun or issue.summons == summons)
     if issue and sent:

@@ -6,7 +6,6 @@ An issue is a session's convening notice as it was last sent, and its `summons` 
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
@@ -29,18 +28,16 @@ from office.kit.shortcuts import or_404
 
 def index(request: PageRequest) -> Response:
     """Redirect to the delegate's only current notice, or else to their home page."""
-    with request.site.office.connect() as connection:
-        results = current_for(connection, request)
+    results = current_for(request)
     return request.redirect(results[0].path if len(results) == 1 else "/my")
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a delegate the notice, its documents and their reply."""
-    with request.site.office.connect() as connection:
-        issue = _get_user_issue(connection, request)
-        papers = queries.papers_for(connection, reader_of(request), issue.session)
-        reply = queries.replies_to(connection, issue).get(request.session.person)
-        is_signed = signed_file(connection, issue) is not None
+    issue = _get_user_issue(request)
+    papers = queries.papers_for(request.db, reader_of(request), issue.session)
+    reply = queries.replies_to(request.db, issue).get(request.session.person)
+    is_signed = signed_file(request.db, issue) is not None
     values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
         "issue": issue,
         "reply": reply,
@@ -53,8 +50,7 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
 
 def answer(request: PageRequest) -> Response:
     """Save the delegate's reply to the notice."""
-    with request.site.office.connect() as connection:
-        issue = _get_user_issue(connection, request)
+    issue = _get_user_issue(request)
     try:
         save_reply(request, issue.session, request.session.person, issue.summons.events)
     except UserError as error:
@@ -64,9 +60,8 @@ def answer(request: PageRequest) -> Response:
 
 def as_file(request: PageRequest) -> Response:
     """Download the delegate's own copy of the notice as a Word file."""
-    with request.site.office.connect() as connection:
-        issue = _get_user_issue(connection, request)
-        papers = queries.papers_for(connection, reader_of(request), issue.session)
+    issue = _get_user_issue(request)
+    papers = queries.papers_for(request.db, reader_of(request), issue.session)
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
     result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, papers))
     return download(request, result, FILE_NAME)
@@ -74,23 +69,21 @@ def as_file(request: PageRequest) -> Response:
 
 def signed(request: PageRequest) -> Response:
     """Show the signed PDF of the notice."""
-    with request.site.office.connect() as connection:
-        digest = or_404(signed_file(connection, _get_user_issue(connection, request)))
+    digest = or_404(signed_file(request.db, _get_user_issue(request)))
     return send_outbound(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:
     """Download the session's sittings as a calendar file."""
-    with request.site.office.connect() as connection:
-        issue = _get_user_issue(connection, request)
+    issue = _get_user_issue(request)
     return download(
         request, mail.calendar_of(request.site.auth.settings, issue), mail.CALENDAR_NAME
     )
 
 
-def current_for(connection: Connection, request: PageRequest) -> list[SentNotice]:
+def current_for(request: PageRequest) -> list[SentNotice]:
     """Return the notices that were sent to the user, for sessions that are not over."""
-    results = queries.issues_where(connection, issues.c.last_day >= request.today)
+    results = queries.issues_where(request.db, issues.c.last_day >= request.today)
     return [issue for issue in results if issue.delegate(request.session.person)]
 
 
@@ -100,12 +93,12 @@ def has_begun(request: PageRequest, issue: SentNotice) -> bool:
     return outline is not None and outline.session.stage is not Stage.PLANNED
 
 
-def _get_user_issue(connection: Connection, request: PageRequest) -> SentNotice:
+def _get_user_issue(request: PageRequest) -> SentNotice:
     """Return the notice of the session in the path, or raise NotFound if the user got none.
 
     An item that is being taken in a closed sitting is masked.
     """
-    issue = queries.issue_of(connection, parse_id(request.path["session"]))
+    issue = queries.issue_of(request.db, parse_id(request.path["session"]))
     if issue is None or issue.delegate(request.session.person) is None:
         raise NotFound
     closed = reader_of(request).closed_in(issue.session).on_paper

@@ -54,8 +54,7 @@ def load_notice(request: PageRequest, key: str) -> PaperDraft | None:
     ):
         return None
     meeting = request.site.sessions.meeting(session, PAGE_TIMEOUT)
-    with request.site.office.connect() as connection:
-        summons = queries.draft_of(connection, session, meeting, request.today, LANGUAGES[0])
+    summons = queries.draft_of(request.db, session, meeting, request.today, LANGUAGES[0])
     if summons is None or meeting.host or session in request.user.hidden_meetings():
         return None
 

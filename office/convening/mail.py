@@ -26,7 +26,7 @@ from office.convening.queries import SentNotice
 from office.convening.rules import Summons, cancelled_by
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.redaction.outbound import outbound_file
 from office.kit.changes import Change
 from office.kit.files.content import read_stored_file
@@ -149,7 +149,7 @@ def remind_when_due(job: Job) -> None:
     now = localtime(job.now)
     with write(job.office) as connection:
         days, today = queries.load_notice_settings(connection).reminder_days, now.date()
-        works = Deadlines(connection).works
+        works = load_deadlines(connection).works
         for issue in queries.issues_where(connection, issues.c.last_day >= today):
             sent, letters = localtime(issue.sent_at).date(), mailing(issue)
             last = max(sent, letters.last_day(connection) or sent)

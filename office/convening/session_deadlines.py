@@ -19,7 +19,7 @@ from hub.meeting.votes.effective_results import results_of
 from hub.web.requests import PageRequest
 from office.convening.queries import load_notice_settings
 from office.convening.rules import events_of
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import Deadlines, load_deadlines
 from office.deadlines.rules import Due, Rule, last_day_before, rule_on
 from office.kit.roles import ORGANIZERS
 from office.kit.tables.words import normalize_text
@@ -42,20 +42,19 @@ def section(request: PageRequest, subject: str) -> list[Due] | None:
         return None
     find = after_votes if has_begun(context.meeting) else before_opening
     try:
-        with request.site.office.connect() as connection:
-            return sorted(find(connection, context.meeting), key=lambda due: due.day) or None
+        return sorted(find(request.db, context.meeting), key=lambda due: due.day) or None
     except SQLAlchemyError:  # pages needed in a sitting must work without the office database
         return None
 
 
-def todos(connection: Connection, request: PageRequest, context: SessionContext) -> Iterator[Todo]:
+def todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
     """Yield a to-do for each deadline that follows from a session's votes.
 
     Nothing records that results were sent, so each to-do ends with its deadline.
     """
     if not context.roles & ORGANIZERS or context.meeting.mark is Mark.REHEARSAL:
         return
-    for due in after_votes(connection, context.meeting):
+    for due in after_votes(request.db, context.meeting):
         # A request for ratification has its own to-do, in office/personnel.
         if request.today <= due.day and due.rule.code != "election_ratification":
             yield Todo(
@@ -73,7 +72,7 @@ def notice_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
     For a special session, a period that the council has entered applies. Without one, it is the
     usual period for such sessions, but never longer than that of a regular one.
     """
-    deadlines, days = Deadlines(connection), load_notice_settings(connection).notice_days
+    deadlines, days = load_deadlines(connection), load_notice_settings(connection).notice_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_notice", days, opening)
     special = deadlines.before("special_session_notice", opening)
@@ -87,7 +86,7 @@ def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Du
 
     The law's period applies to regular sessions, but one that the council chose applies to all.
     """
-    deadlines, days = Deadlines(connection), load_notice_settings(connection).document_days
+    deadlines, days = load_deadlines(connection), load_notice_settings(connection).document_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_documents", days, opening)
     special = deadlines.before("special_session_documents", opening)
@@ -101,7 +100,7 @@ def before_opening(connection: Connection, meeting: Meeting) -> Iterator[Due]:
     """Yield the deadlines that are counted back from a session's first day."""
     if not (events := events_of(meeting)):
         return
-    deadlines, opening = Deadlines(connection), events[0].day
+    deadlines, opening = load_deadlines(connection), events[0].day
     yield notice_due(connection, meeting, opening)
     yield documents_due(connection, meeting, opening)
     yield deadlines.before("verification_report", opening)
@@ -120,7 +119,7 @@ def after_votes(connection: Connection, meeting: Meeting) -> list[Due]:
         for vote in meeting.votes.values()
         if vote.declared_at and (code := _limit_after(meeting, vote))
     }
-    return [Deadlines(connection).due(code, day) for code, day in sorted(starts)]
+    return [load_deadlines(connection).due(code, day) for code, day in sorted(starts)]
 
 
 def _limit_after(meeting: Meeting, vote: Vote) -> str | None:

@@ -32,8 +32,7 @@ TEMPLATE_LIMIT = 2 << 20  # it goes to every delegate
 def index(
     request: PageRequest, form: CustomsForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    with request.site.office.connect() as connection:
-        customs = load_notice_settings(connection)
+    customs = load_notice_settings(request.db)
     form = form or CustomsForm(request.user.language, None, asdict(customs))
     values: dict[str, Any] = {
         "customs": customs,
@@ -59,8 +58,7 @@ def save(request: PageRequest) -> Response:
 
 def template(request: PageRequest) -> Response:
     """Download the template in use, so that it can be changed in Word."""
-    with request.site.office.connect() as connection:
-        customs = load_notice_settings(connection)
+    customs = load_notice_settings(request.db)
     if customs.template:
         return send_file(request, customs.template, customs.template_name)
     result = make_file(usual_template, request.site.auth.settings.language)

@@ -62,14 +62,13 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     roster = roster_of(context.meeting)
     issuing = load_chosen(request, outgoing.c.subject == f"{queries.SUBJECT}{context.number}")
-    with request.site.office.connect() as connection:
-        summons = draft(connection, request, context)
-        if summons is None or not roster:
-            return render(request, "convening/unready.html", held=context, issuing=issuing)
-        values: dict[str, Any] = _before_sending(connection, request, context, summons)
-        issue = queries.issue_of(connection, context.number)
-        unchanged = issue if issue and issue.summons == summons else None
-        delivery = _delivery(connection, request, unchanged, roster)
+    summons = draft(request.db, request, context)
+    if summons is None or not roster:
+        return render(request, "convening/unready.html", held=context, issuing=issuing)
+    values: dict[str, Any] = _before_sending(request, context, summons)
+    issue = queries.issue_of(request.db, context.number)
+    unchanged = issue if issue and issue.summons == summons else None
+    delivery = _delivery(request, unchanged, roster)
     values |= {"summons": summons, "issue": issue, "roster": roster, "delivery": delivery}
     values |= {
         "changed": issue and not unchanged,
@@ -95,9 +94,8 @@ def send(request: PageRequest) -> Response:
     """Send the notice as the page showed it. A repeat reaches only those who have no letter."""
     context, today = get_session(request), request.today
     roster = roster_of(context.meeting)
-    with request.site.office.connect() as connection:
-        is_first = queries.issue_of(connection, context.number) is None
-        secret = queries.on_paper(connection, context.number)
+    is_first = queries.issue_of(request.db, context.number) is None
+    secret = queries.on_paper(request.db, context.number)
     try:
         if is_first:  # the desk may have dropped an item
             renumber(request.site, context.number, request.session.person, secret)
@@ -138,8 +136,7 @@ def register(request: PageRequest) -> Response:
 def trial(request: PageRequest) -> Response:
     """Queue a trial copy of the notice to the clerk's own address."""
     context, person = get_session(request), request.session.person
-    with request.site.office.connect() as connection:
-        address = addresses(connection).get(person)
+    address = addresses(request.db).get(person)
     if address is None:
         return index(request, UserError("convening.own_address"))
     with write(request.site.office) as connection:
@@ -152,8 +149,7 @@ def trial(request: PageRequest) -> Response:
 def details(request: PageRequest) -> Response:
     """Show the form for the notice's number, date, signer and deadline for replies."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        form = _details_form(connection, request, context)
+    form = _details_form(request.db, request, context)
     return render(request, "convening/details.html", held=context, form=form)
 
 
@@ -187,9 +183,8 @@ def _details_form(
 def preview(request: PageRequest) -> Response:
     """Show what a delegate will read."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        summons = _require_draft(connection, request, context)
-        papers = queries.papers_for_all(connection, context.number, context.meeting)
+    summons = _require_draft(request.db, request, context)
+    papers = queries.papers_for_all(request.db, context.number, context.meeting)
     return render(
         request,
         "convening/preview.html",
@@ -206,13 +201,12 @@ def as_file(request: PageRequest) -> Response:
         (delegate for delegate in roster_of(context.meeting) if delegate.id == person),
         BLANK_DELEGATE,
     )
-    with request.site.office.connect() as connection:
-        summons = _require_draft(connection, request, context)
-        papers = (
-            queries.papers_for_all(connection, context.number, context.meeting)
-            if to is BLANK_DELEGATE
-            else queries.papers_for(connection, queries.as_delegate(person), context.number)
-        )
+    summons = _require_draft(request.db, request, context)
+    papers = (
+        queries.papers_for_all(request.db, context.number, context.meeting)
+        if to is BLANK_DELEGATE
+        else queries.papers_for(request.db, queries.as_delegate(person), context.number)
+    )
     result = make_file(
         notice_docx, *docx_arguments(request.site.auth.settings, summons, to, papers)
     )
@@ -223,22 +217,19 @@ def copies(request: PageRequest) -> Response:
     """Download one file with the copies of all whom no e-mail reaches, or with `?all` of all."""
     context = get_session(request)
     roster = roster_of(context.meeting)
-    with request.site.office.connect() as connection:
-        summons = _require_draft(connection, request, context)
-        issue = queries.issue_of(connection, context.number)
-        delivery = _delivery(
-            connection, request, issue if issue and issue.summons == summons else None, roster
+    summons = _require_draft(request.db, request, context)
+    issue = queries.issue_of(request.db, context.number)
+    delivery = _delivery(request, issue if issue and issue.summons == summons else None, roster)
+    recipients = [
+        (
+            delegate,
+            queries.papers_for(request.db, queries.as_delegate(delegate.id), context.number),
         )
-        recipients = [
-            (
-                delegate,
-                queries.papers_for(connection, queries.as_delegate(delegate.id), context.number),
-            )
-            for delegate in roster
-            if "all" in request.query
-            or delegate in delivery.unreached
-            or delegate.id in delivery.troubles
-        ]
+        for delegate in roster
+        if "all" in request.query
+        or delegate in delivery.unreached
+        or delegate.id in delivery.troubles
+    ]
     if not recipients:
         return request.redirect(f"{context.path}/convening")
     return download(
@@ -247,7 +238,6 @@ def copies(request: PageRequest) -> Response:
 
 
 def _delivery(
-    connection: Connection,
     request: PageRequest,
     issue: queries.SentNotice | None,
     roster: Sequence[Delegate],
@@ -255,7 +245,7 @@ def _delivery(
     """Return how far a notice's letters have reached the delegates. With no `issue`, none have."""
     letters = mail.mailing(issue) if issue else Mailing(mail.LETTERS, 0)
     occasion = issue.occasion if issue else ""
-    return letters.delivery(connection, request.site.auth.settings, occasion, roster)
+    return letters.delivery(request.db, request.site.auth.settings, occasion, roster)
 
 
 def notice_context(
@@ -294,18 +284,18 @@ def _require_sendable(
 
 
 def _before_sending(
-    connection: Connection, request: PageRequest, context: SessionContext, summons: Summons
+    request: PageRequest, context: SessionContext, summons: Summons
 ) -> dict[str, object]:
     """Return the template's values for checking a notice: documents, excerpt and deadlines."""
-    customs, today = queries.load_notice_settings(connection), request.today
+    customs, today = queries.load_notice_settings(request.db), request.today
     language, opening = request.site.auth.settings.language, summons.first_day
     values = values_of(summons, language, None)
-    due = documents_due(connection, context.meeting, opening).day
+    due = documents_due(request.db, context.meeting, opening).day
     late = None if has_begun(context.meeting) else (today - due).days
-    folders = folders_of(connection, request, context)
+    folders = folders_of(request.db, request, context)
     partly = partly_sent(papers_in(folders))
     excerpt = summons.wording.text.splitlines()[:2] if summons.wording else customs.excerpt
-    notice = paper_of(connection, context.number, summons)
+    notice = paper_of(request.db, context.number, summons)
     return {
         "items": _item_statuses(folders, summons, late),
         "partly": len(partly),
@@ -313,10 +303,10 @@ def _before_sending(
         "view": request.query.get("view", ""),
         "excerpt": ["".join(fill(value, values)) for value in excerpt or usual_text(language)[:2]],
         "notice": notice,
-        "unsendable": why_unsendable(connection, notice, request.user.language),
-        "annulled": queries.annulled_number(connection, context.number),
+        "unsendable": why_unsendable(request.db, notice, request.user.language),
+        "annulled": queries.annulled_number(request.db, context.number),
         "begun": has_begun(context.meeting),
-        "send_by": notice_due(connection, context.meeting, opening).day,
+        "send_by": notice_due(request.db, context.meeting, opening).day,
         "today": today,
         "spoken": partial(format_weekday, request.user.language, this_year=today.year),
     }

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import Connection, Select, Table, select
 
+from db.reader import read_once
 from hub.catalogue import text
 from hub.meeting.rules.national_calendar import added_holidays, packaged_holidays
 from office.deadlines.defaults import BEFORE_UPGRADE, USUAL
@@ -122,3 +123,8 @@ def describe_deadline(language: str, due: Due) -> str:
     return text(
         language, key, count=due.rule.days, day=format_weekday(language, due.day, ANY_OTHER_YEAR)
     )
+
+
+def load_deadlines(connection: Connection) -> Deadlines:
+    """Return the council's deadlines. A request reads them once."""
+    return read_once(connection, Deadlines, rules, days, upgrades)

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import Engine
 
 from hub.catalogue import text
-from office.deadlines.calculator import Deadlines, has_announced_swaps, national
+from office.deadlines.calculator import Deadlines, has_announced_swaps, load_deadlines, national
 from office.deadlines.rules import DAY, is_weekend, last_day, last_day_before, stretch
 from office.kit.tables.cells import format_value
 
@@ -13,7 +13,7 @@ from office.kit.tables.cells import format_value
 def day_off_note(office: Engine, language: str, day: date) -> str:
     """Return the note, or nothing for a working day. The deadline itself is never moved."""
     with office.connect() as connection:
-        deadlines = Deadlines(connection)
+        deadlines = load_deadlines(connection)
     works = deadlines.works
     if works(day):
         unsure = _may_join_tet(deadlines, day)

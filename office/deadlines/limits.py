@@ -12,7 +12,7 @@ from starlette.responses import Response
 from hub.clock import localtime
 from hub.meeting.rules.time_limits import BY_CODE
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import Deadlines, describe_deadline, load_deadlines
 from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import RuleForm, limits_in_use
 from office.deadlines.rules import Rule, rule_on
@@ -33,9 +33,8 @@ class RuleRow(NamedTuple):
 
 def index(request: PageRequest) -> Response:
     today = localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        deadlines, done = Deadlines(connection), get_action_summary(connection, request, rules)
-        calendar = calendar_context(connection, request, deadlines)
+    deadlines, done = load_deadlines(request.db), get_action_summary(request.db, request, rules)
+    calendar = calendar_context(request, deadlines)
     lines = {code: _lines(deadlines, code, today) for code in limits_in_use()}
     ends = {
         code: describe_deadline(request.user.language, deadlines.due(code, today))
@@ -71,8 +70,7 @@ def add(request: PageRequest) -> Response:
     code, today = request.query.get("code", ""), localtime(request.now).date()
     defaults: dict[str, object] = {"first_day": today}
     if code in limits_in_use():
-        with request.site.office.connect() as connection:
-            rule = Deadlines(connection).due(code, today).rule
+        rule = load_deadlines(request.db).due(code, today).rule
         unit = "working" if rule.working else "calendar"
         defaults |= {"code": code, "days": rule.days, "unit": unit}
     return edit(request, RuleForm, defaults, _add, "rule")

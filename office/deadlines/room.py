@@ -15,7 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.clock import localtime
 from hub.meeting.rules.day_count import is_day_off
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import DAY, Works, is_weekend, stretch
 
 AHEAD = 183 * DAY  # until the next regular session
@@ -49,8 +49,7 @@ def compare_days_off(request: PageRequest, days_off: str) -> Comparison | None:
     Return None if the office's database is away: the session's settings must open all the same.
     """
     try:
-        with request.site.office.connect() as connection:
-            deadlines = Deadlines(connection)
+        deadlines = load_deadlines(request.db)
     except SQLAlchemyError:
         log.warning("the calendar of working days could not be read")
         return None

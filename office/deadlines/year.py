@@ -36,9 +36,7 @@ class SpecialDay(NamedTuple):
     own: int
 
 
-def calendar_context(
-    connection: Connection, request: PageRequest, deadlines: Deadlines
-) -> dict[str, object]:
+def calendar_context(request: PageRequest, deadlines: Deadlines) -> dict[str, object]:
     """Return the template values of the requested year's calendar.
 
     `room` compares it with the days off that the council's session has in its own settings.
@@ -47,7 +45,7 @@ def calendar_context(
     stage = request.site.council_session().session.stage
     year = _year(request.query.get("year", ""), today)
     special = dict(_national(request.user.language, year))
-    special |= dict(_custom_days(connection, request.user.language, year))
+    special |= dict(_custom_days(request.db, request.user.language, year))
     days_off = request.site.council_session().settings.days_off
     return {
         "year": year,
@@ -55,7 +53,7 @@ def calendar_context(
         "months": {month: Calendar().monthdatescalendar(year, month) for month in range(1, 13)},
         "special": dict(sorted(special.items())),
         "announced": has_announced_swaps(year),
-        "days_done": get_action_summary(connection, request, days)
+        "days_done": get_action_summary(request.db, request, days)
         if "year" in request.query
         else None,
         "days_open": "year" in request.query,

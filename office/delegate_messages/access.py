@@ -71,20 +71,18 @@ def open_message(request: PageRequest, message: ReceivedMessage) -> OpenedMessag
     return OpenedMessage(message, content, received, (request.today - received).days, overdue)
 
 
-def page_of(connection: Connection, request: PageRequest, query: Select[Any]) -> dict[str, Any]:
+def page_of(request: PageRequest, query: Select[Any]) -> dict[str, Any]:
     """Return the requested page of a list, as values for its template."""
-    rows, paginator = paginate(connection, request, query)
+    rows, paginator = paginate(request.db, request, query)
     listed = [open_message(request, message) for message in map(ReceivedMessage.from_row, rows)]
     return {"messages": listed, "paginator": paginator}
 
 
-def details(
-    connection: Connection, request: PageRequest, message: ReceivedMessage
-) -> dict[str, Any]:
+def details(request: PageRequest, message: ReceivedMessage) -> dict[str, Any]:
     """Return one message with its files and history, as values for its template."""
     settings, language = request.site.auth.settings, request.user.language
-    steps = history(connection, settings, message, language, request.now)
-    files = () if message.state == State.PROTECTED else files_of(connection, message.id)
+    steps = history(request.db, settings, message, language, request.now)
+    files = () if message.state == State.PROTECTED else files_of(request.db, message.id)
     return {"message": open_message(request, message), "files": files, "steps": steps}
 
 

@@ -27,8 +27,7 @@ def list_page(request: PageRequest) -> Response:
     owed = messages.c.state.in_(OWED)
     position = case((owed, messages.c.id), else_=-messages.c.id)
     query = MESSAGES.where(access.readable_by_delegate(request)).order_by(owed.desc(), position)
-    with request.site.office.connect() as connection:
-        values = access.page_of(connection, request, query)
+    values = access.page_of(request, query)
     return render(
         request, "delegate_messages/own.html", protected="protected" in request.query, **values
     )
@@ -49,9 +48,8 @@ def message_page(request: PageRequest) -> Response:
 
     if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
         return request.redirect(f"{OWN_PATH}/{answered}?saved")
-    with request.site.office.connect() as connection:
-        message = access.get_own(connection, request)
-        values = access.details(connection, request, message)
+    message = access.get_own(request.db, request)
+    values = access.details(request, message)
     values |= {"saved": "saved" in request.query, "can_take_up": message.state in CAN_BE_TAKEN_UP}
     return render(request, "delegate_messages/own_message.html", form=form, **values)
 
@@ -67,8 +65,7 @@ def petition(request: PageRequest) -> Response:
         operations.take_up_as_petition(tx, request.site.auth.settings, current, **form.data)
         return current.id
 
-    with request.site.office.connect() as connection:
-        message = access.open_message(request, access.get_own(connection, request))
+    message = access.open_message(request, access.get_own(request.db, request))
     if request.form:
         form.mask(partial(operations.without_sender, seal, message.stored))
     if request.form and form.accepted():
@@ -96,6 +93,5 @@ def protect(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        message = access.get_own(connection, request)
+    message = access.get_own(request.db, request)
     return access.send_file(request, message)

@@ -9,7 +9,7 @@ from db.accounts import account
 from db.engine import write
 from hub.clock import localtime
 from hub.settings import Settings
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
 from office.delegate_messages.tables import DelegateMessage, messages, reminders
@@ -58,7 +58,7 @@ def send_notices(job: Job) -> None:
 def _due_for_notice(connection: Connection, today: date) -> list[WaitingMessage]:
     """Return the waiting messages that are new, or whose reminder is due today."""
     waiting = fetch_all(connection, WaitingMessage, WAITING)
-    works = Deadlines(connection).works
+    works = load_deadlines(connection).works
     return [
         message
         for message in waiting

@@ -7,7 +7,6 @@ for a respondent (an office holder). Until then the question is a planned draft.
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -41,9 +40,8 @@ def receiving_session(request: PageRequest) -> SessionContext | None:
 def question(request: PageRequest) -> Response:
     """Show the form that turns a message into a question, or submit it."""
     session, refusal = receiving_session(request), None
-    with request.site.office.connect() as connection:
-        message = access.get_own(connection, request)
-        proposed = None if request.form else _proposed(connection, request, message)
+    message = access.get_own(request.db, request)
+    proposed = None if request.form else _proposed(request, message)
     if not request.form and message.state not in CAN_BE_TAKEN_UP:  # reached with the back key
         return request.redirect(f"{OWN_PATH}/{message.id}")
     form_class = QuestionForm if session else PlanForm
@@ -110,12 +108,10 @@ def _hand_in(request: PageRequest, number: int, command: AskInWriting) -> str:
     return same[-1]
 
 
-def _proposed(
-    connection: Connection, request: PageRequest, message: ReceivedMessage
-) -> dict[str, str]:
+def _proposed(request: PageRequest, message: ReceivedMessage) -> dict[str, str]:
     """Return the form's initial values: the saved draft, or the message with its sender masked."""
     seal = access.seal_of(request)
-    steps = queries.steps_of(connection, message.id)
+    steps = queries.steps_of(request.db, message.id)
     if message.state == State.PLANNED:
         draft = unseal(seal, [step for step in steps if step.kind == StepKind.PLANNED][-1].words)
         return {"text": draft.text, **draft.details}

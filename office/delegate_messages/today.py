@@ -10,7 +10,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection, func
+from sqlalchemy import func
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
@@ -35,17 +35,15 @@ class OpenMessage(Record, frozen=True):
 
 def today(request: PageRequest) -> list[Todo]:
     todos: list[Todo] = []
-    with request.site.office.connect() as connection:
-        if request.user.roles & DELEGATES:
-            todos += _for_delegate(connection, request)
-        if request.user.roles & CLERKS:
-            todos += _for_clerk(connection, request)
+    if request.user.roles & DELEGATES:
+        todos += _for_delegate(request)
+    if request.user.roles & CLERKS:
+        todos += _for_clerk(request)
     return todos
 
 
 def count_overdue(request: PageRequest) -> int:
-    with request.site.office.connect() as connection:
-        return queries.count(connection, queries.overdue(request.today))
+    return queries.count(request.db, queries.overdue(request.today))
 
 
 def count_planned(request: PageRequest, subject: str) -> int | None:
@@ -53,13 +51,12 @@ def count_planned(request: PageRequest, subject: str) -> int | None:
     if subject != f"session:{request.site.sessions.schedule().council}":
         return None
     try:
-        with request.site.office.connect() as connection:
-            return queries.count(connection, messages.c.state == State.PLANNED) or None
+        return queries.count(request.db, messages.c.state == State.PLANNED) or None
     except SQLAlchemyError:  # pages needed in a sitting must work without the office database
         return None
 
 
-def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _for_delegate(request: PageRequest) -> Iterator[Todo]:
     """Yield a delegate's to-dos: messages to answer, and planned questions to hand in.
 
     A to-do also shows on the tablet in the hall, so it holds none of the voter's words.
@@ -69,7 +66,7 @@ def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo
     owed = queries.MESSAGES.where(readable_by_delegate(request), messages.c.state.in_(OWED))
     query = owed.with_only_columns(*columns).group_by(messages.c.state)
     action = t("delegate_messages.read")
-    for state, count, due in connection.execute(query.order_by(messages.c.state.desc())).all():
+    for state, count, due in request.db.execute(query.order_by(messages.c.state.desc())).all():
         if state == State.WAITING:
             title = t("delegate_messages.todo_answer", count=count)
             detail = t("delegate_messages.todo_earliest") if count > 1 else ""
@@ -79,14 +76,14 @@ def _for_delegate(connection: Connection, request: PageRequest) -> Iterator[Todo
             yield Todo(title=title, path=OWN_PATH, act=action)
 
 
-def _for_clerk(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _for_clerk(request: PageRequest) -> Iterator[Todo]:
     """Yield the Office's to-dos: messages that no delegate will deal with, and overdue ones."""
     t = partial(text, request.user.language)
     query = queries.MESSAGES.where(messages.c.state.in_(OPEN))
     columns = messages.c["state", "delegate", "due"]
-    open_messages = fetch_all(connection, OpenMessage, query.with_only_columns(*columns))
+    open_messages = fetch_all(request.db, OpenMessage, query.with_only_columns(*columns))
     departed = queries.departed(
-        connection, request.now, {message.delegate for message in open_messages}
+        request.db, request.now, {message.delegate for message in open_messages}
     )
     by_view: dict[str, list[OpenMessage]] = defaultdict(list)
     for message in open_messages:

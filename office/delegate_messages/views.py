@@ -26,24 +26,23 @@ from office.privacy.forms import may_send
 
 def list_page(request: PageRequest) -> Response:
     """Show the messages of the chosen tab, with the form for the settings."""
-    with request.site.office.connect() as connection:
-        departed = queries.departed_with_messages(connection, request.now)
-        views = {
-            "open": messages.c.state.in_(OPEN),
-            "overdue": queries.overdue(request.today),
-            "office": queries.for_office(departed),
-            "done": messages.c.state.not_in(OPEN),
-        }
-        view = request.query["view"] if request.query.get("view") in views else "open"
-        order = messages.c.id.desc() if view == "done" else messages.c.id
-        query = queries.MESSAGES.where(views[view]).order_by(order)
-        form = _switch_form(request, connection)
-        values = access.page_of(connection, request, query) | {
-            "counts": {name: queries.count(connection, where) for name, where in views.items()},
-            "saved": "saved" in request.query,
-            "takes": queries.takes_messages(connection),
-            "has_recipients": bool(queries.recipients(connection, request.now)),
-        }
+    departed = queries.departed_with_messages(request.db, request.now)
+    views = {
+        "open": messages.c.state.in_(OPEN),
+        "overdue": queries.overdue(request.today),
+        "office": queries.for_office(departed),
+        "done": messages.c.state.not_in(OPEN),
+    }
+    view = request.query["view"] if request.query.get("view") in views else "open"
+    order = messages.c.id.desc() if view == "done" else messages.c.id
+    query = queries.MESSAGES.where(views[view]).order_by(order)
+    form = _switch_form(request, request.db)
+    values = access.page_of(request, query) | {
+        "counts": {name: queries.count(request.db, where) for name, where in views.items()},
+        "saved": "saved" in request.query,
+        "takes": queries.takes_messages(request.db),
+        "has_recipients": bool(queries.recipients(request.db, request.now)),
+    }
     return render_form(
         request, form, "delegate_messages/list.html", view=view, departed=departed, **values
     )
@@ -64,19 +63,18 @@ def message_page(request: PageRequest) -> Response:
 
     if request.form and form.accepted() and (answered := run_idempotent(request, answer)):
         return request.redirect(f"{PATH}/{answered}?saved")
-    with request.site.office.connect() as connection:
-        message = access.get_any(connection, request)
-        protected = message.state == State.PROTECTED
-        may_return = protected and has_permit(connection, request.session.person)
-        values = access.details(connection, request, message) | {
-            "departed": queries.departed(connection, request.now, {message.delegate}),
-            "recipients": queries.recipients(connection, request.now),
-            "may_deliver": message.state in OWED or may_return,
-            "may_protect": message.state in operations.CAN_BE_PROTECTED and not message.erased_at,
-            "merged": queries.merged_into_petition(connection, message.id),
-            "owed": message.state in OWED,
-            "saved": "saved" in request.query,
-        }
+    message = access.get_any(request.db, request)
+    protected = message.state == State.PROTECTED
+    may_return = protected and has_permit(request.db, request.session.person)
+    values = access.details(request, message) | {
+        "departed": queries.departed(request.db, request.now, {message.delegate}),
+        "recipients": queries.recipients(request.db, request.now),
+        "may_deliver": message.state in OWED or may_return,
+        "may_protect": message.state in operations.CAN_BE_PROTECTED and not message.erased_at,
+        "merged": queries.merged_into_petition(request.db, message.id),
+        "owed": message.state in OWED,
+        "saved": "saved" in request.query,
+    }
     return render(request, "delegate_messages/message.html", form=form, **values)
 
 
@@ -109,8 +107,7 @@ def protect(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        message = access.get_any(connection, request)
+    message = access.get_any(request.db, request)
     return access.send_file(request, message)
 
 

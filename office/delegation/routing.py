@@ -210,8 +210,7 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
         named = [(SUBJECTS[subject.kind], subject.part_key.id)]
     if not named:
         return None
-    with request.site.office.connect() as connection:
-        found = {connection.scalar(query, {"id": id}) for query, id in named} - {None}
+    found = {request.db.scalar(query, {"id": id}) for query, id in named} - {None}
     if len(found) > 1:
         raise NotFound
     return next(iter(found), None)
@@ -220,12 +219,11 @@ def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:
 def _workspace_of_paper(request: PageRequest) -> str:
     """Return the workspace of a paper's matter, or else of its editions, or else the council's."""
     subject, found = Subject(request.path["kind"], request.path["key"]), None
-    with request.site.office.connect() as connection:
-        if subject.kind in PAPERS:
-            found = connection.scalar(PAPERS[subject.kind], {"id": subject.part_key.id})
-        elif subject.kind == REPORT_PAPER:
-            rounds = call_in_workspace(DELEGATION_WORK, rounds_by_fingerprint, connection)
-            fingerprint = subject.key.partition(":")[0]
-            found = DELEGATION_WORK if fingerprint in rounds else None
-        editions = select(_ISSUER).where(outgoing.c.subject == str(subject))
-        return found or connection.scalar(editions) or COUNCIL_WORK
+    if subject.kind in PAPERS:
+        found = request.db.scalar(PAPERS[subject.kind], {"id": subject.part_key.id})
+    elif subject.kind == REPORT_PAPER:
+        rounds = call_in_workspace(DELEGATION_WORK, rounds_by_fingerprint, request.db)
+        fingerprint = subject.key.partition(":")[0]
+        found = DELEGATION_WORK if fingerprint in rounds else None
+    editions = select(_ISSUER).where(outgoing.c.subject == str(subject))
+    return found or request.db.scalar(editions) or COUNCIL_WORK

@@ -35,9 +35,8 @@ PATH = "/office/delegation"
 
 
 def index(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        posts = _posts(connection)
-        members = members_on(connection, delegation_unit(connection) or 0, request.today)
+    posts = _posts(request.db)
+    members = members_on(request.db, delegation_unit(request.db) or 0, request.today)
     delegates = {member.person for member in members if member.delegate}
     delegates |= {
         held.person for held in posts if Role.DELEGATE in request.site.roles_of(held.person)
@@ -61,9 +60,8 @@ def member(request: PageRequest) -> Response:
             accounts.enrol(request.site.auth, new_accounts, request.acting_user, request.now)
         return request.redirect(PATH)
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        form = _form(request, connection)
-        held = _edited(request, connection)
+    form = _form(request, request.db)
+    held = _edited(request, request.db)
     heading = (
         accounts.names(request.site.auth).get(held.person, held.person)
         if held

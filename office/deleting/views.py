@@ -93,5 +93,4 @@ def _schedule_without(request: PageRequest, context: SessionContext) -> Schedule
 
 
 def _related(request: PageRequest, context: SessionContext) -> RelatedRows:
-    with request.site.office.connect() as connection:
-        return related_to(connection, context.number)
+    return related_to(request.db, context.number)

@@ -71,27 +71,26 @@ def send_document(request: PageRequest) -> Response:
 def _load_documents(request: PageRequest) -> dict[int, tuple[str, VersionDetails]]:
     """Return the path and newest version of each document that the visitor's task gives them."""
     outsider = Reader(person="", roles=frozenset(), closed=closed_to_public(request.site))
-    with request.site.office.connect() as connection:
-        visitor = get_reports(request, connection).who
-        role, task = visitor.role, visitor.role.task
-        id, duty = PartKey.parse(task.subject.removeprefix(PREFIX + KEY))
-        leads = role.leads and not (role.lost or visitor.on_paper)
-        if not (leads and duty in HANDED_TO) or task.status == Status.WITHDRAWN:
-            return {}
-        of_draft = (
-            select(drafts.c.id)
-            .filter_by(id=id)
-            .where(
-                IS_WANTED,
-                drafts.c.session == documents.c.session,
-                documents.c.item == DRAFT_ITEM,
-                DRAFT_ITEM != "",
-            )
+    visitor = get_reports(request, request.db).who
+    role, task = visitor.role, visitor.role.task
+    id, duty = PartKey.parse(task.subject.removeprefix(PREFIX + KEY))
+    leads = role.leads and not (role.lost or visitor.on_paper)
+    if not (leads and duty in HANDED_TO) or task.status == Status.WITHDRAWN:
+        return {}
+    of_draft = (
+        select(drafts.c.id)
+        .filter_by(id=id)
+        .where(
+            IS_WANTED,
+            drafts.c.session == documents.c.session,
+            documents.c.item == DRAFT_ITEM,
+            DRAFT_ITEM != "",
         )
-        if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes
-            of_draft = of_draft.where(IS_OPEN, drafts.c.committee == role.body.body)
-        query = select_versions(HANDED_TO[duty] & not_withheld(outsider) & of_draft.exists())
-        return {
-            version.document: (f"{visitor.home}/appraisals/{version.document}", version)
-            for version in fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
-        }
+    )
+    if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes
+        of_draft = of_draft.where(IS_OPEN, drafts.c.committee == role.body.body)
+    query = select_versions(HANDED_TO[duty] & not_withheld(outsider) & of_draft.exists())
+    return {
+        version.document: (f"{visitor.home}/appraisals/{version.document}", version)
+        for version in fetch_all(request.db, VersionDetails, query.order_by(versions.c.id))
+    }

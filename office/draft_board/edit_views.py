@@ -109,8 +109,7 @@ def edit(request: PageRequest) -> Response:
             return request.redirect(f"{DRAFTS}/{saved}")
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        form, draft = build_form(connection), get_draft(connection, id) if id else None
+    form, draft = build_form(request.db), get_draft(request.db, id) if id else None
     action = "edit" if id else "register"
     values = {"draft": draft, "action": action, "refusal": refusal, "seen": ""}
     return render_form(request, form, "draft_board/form.html", **values)
@@ -144,23 +143,20 @@ def _place_choices(request: PageRequest, id: int) -> dict[str, str]:
     draft could be.
     """
     sessions, language, places = request.site.sessions, request.user.language, {}
-    with request.site.office.connect() as connection:
-        row = get_draft(connection, id).row if id else None
-        numbers = coming_sessions(sessions.schedule())[:MAX_SESSIONS]
-        its_session = (
-            [row.session] if row and row.session and row.session in sessions.outlines() else []
-        )
-        for number in dict.fromkeys([*numbers, *its_session]):
-            meeting = known_meeting(request, number, sessions.meeting(number, OPEN_SECONDS))
-            name = meeting.session.name
-            titles = {
-                item.id: item.title for item in agenda.free_items(connection, number, meeting)
-            }
-            if row and row.session == number and row.item:
-                item = meeting.items.get(row.item)
-                titles = {row.item: item.title if item else "–"} | titles
-            places[f"{number}:"] = text(language, "draft_board.place_new", session=name)
-            places |= {f"{number}:{key}": f"{name}: {gist(title)}" for key, title in titles.items()}
+    row = get_draft(request.db, id).row if id else None
+    numbers = coming_sessions(sessions.schedule())[:MAX_SESSIONS]
+    its_session = (
+        [row.session] if row and row.session and row.session in sessions.outlines() else []
+    )
+    for number in dict.fromkeys([*numbers, *its_session]):
+        meeting = known_meeting(request, number, sessions.meeting(number, OPEN_SECONDS))
+        name = meeting.session.name
+        titles = {item.id: item.title for item in agenda.free_items(request.db, number, meeting)}
+        if row and row.session == number and row.item:
+            item = meeting.items.get(row.item)
+            titles = {row.item: item.title if item else "–"} | titles
+        places[f"{number}:"] = text(language, "draft_board.place_new", session=name)
+        places |= {f"{number}:{key}": f"{name}: {gist(title)}" for key, title in titles.items()}
     return places
 
 
@@ -169,8 +165,7 @@ def _try_put_on_agenda(request: PageRequest, id: int, session: int | None = None
 
     A refusal is ignored; the draft's page then names this as the next step.
     """
-    with request.site.office.connect() as connection:
-        row = get_draft(connection, id).row
+    row = get_draft(request.db, id).row
     if row.state == DraftState.OPEN and (session := session or row.session):
         with suppress(UserError):
             agenda.put_on_agenda(request, id, session)
@@ -216,8 +211,7 @@ def act(request: PageRequest) -> Response:
             return request.redirect(DRAFTS if action == "remove" else f"{DRAFTS}/{id}")
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        form, draft = build_form(connection), get_draft(connection, id)
+    form, draft = build_form(request.db), get_draft(request.db, id)
     if not request.form and action not in possible_actions(draft):
         return request.redirect(draft.path)
     values = {

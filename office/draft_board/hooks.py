@@ -121,8 +121,7 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     """Return the registrations that await a decision and are on no coming meeting's agenda."""
     if not any(body.startswith(f"{BodyKind.STANDING}:") for body in bodies):
         return []
-    with request.site.office.connect() as connection:
-        found = load_drafts(connection, IS_OPEN & ~drafts.c.approved)
+    found = load_drafts(request.db, IS_OPEN & ~drafts.c.approved)
     matters = [
         Matter(
             f"draft-decision:{draft.row.id}", say("draft_board.agenda_decision", name=draft.name)
@@ -139,10 +138,9 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         return
     t, begun = partial(text, request.user.language), has_begun(context.meeting)
     schedule = request.site.sessions.schedule()
-    with request.site.office.connect() as connection:
-        on_board = load_drafts(connection, IS_WANTED & (drafts.c.session == context.number))
-        waiting = [] if begun else load_waiting(connection, schedule, context.number)
-        revised = len(load_revisions(request.site, connection, on_board))
+    on_board = load_drafts(request.db, IS_WANTED & (drafts.c.session == context.number))
+    waiting = [] if begun else load_waiting(request.db, schedule, context.number)
+    revised = len(load_revisions(request.site, request.db, on_board))
     agenda = {item.id for item in agenda_items(context.meeting)}
     steps = Counter(draft.step(agenda) for draft in on_board)
     parts = (

@@ -68,17 +68,16 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
     """Return the text and facts of an existing notice or of the next one, and else None."""
     session, subject = _session_in(key), f"{PAPER}:{key}"
     outline = request.site.sessions.outlines().get(session)
-    with request.site.office.connect() as connection:
-        edition = last_editions(connection, [subject]).get(subject)
-        is_next = subject == list_notices(connection, session)[-1]
-        if outline is None or not (edition or is_next):
-            return None
-        if edition and not is_next:
-            listed = load_drafts(connection, drafts.c.notice == edition.id)
-            dropped = _dropped_lines(connection, subject, session, listed)
-        else:
-            listed, dropped = awaiting_notice(connection, session), []
-        dues = load_dues(connection, outline)
+    edition = last_editions(request.db, [subject]).get(subject)
+    is_next = subject == list_notices(request.db, session)[-1]
+    if outline is None or not (edition or is_next):
+        return None
+    if edition and not is_next:
+        listed = load_drafts(request.db, drafts.c.notice == edition.id)
+        dropped = _dropped_lines(request.db, subject, session, listed)
+    else:
+        listed, dropped = awaiting_notice(request.db, session), []
+    dues = load_dues(request.db, outline)
     name, opening = outline.session.name, opening_of(outline)
     assignments = [
         say(

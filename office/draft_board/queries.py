@@ -15,7 +15,7 @@ from sqlalchemy import ColumnElement, Connection, Text, cast, func, literal, sel
 
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, Timing, first_day
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import Due
 from office.documents.access import of_rejected_file, select_versions
 from office.documents.rules import State
@@ -228,7 +228,7 @@ def load_dues(connection: Connection, outline: Outline | None) -> dict[Duty, Due
     """Return each duty's deadline, counted back from the opening. An undated session has none."""
     if not (opening := opening_of(outline)):
         return {}
-    deadlines = Deadlines(connection)
+    deadlines = load_deadlines(connection)
     return {duty: deadlines.before(code, opening) for duty, code in LIMITS.items()}
 
 

@@ -60,16 +60,15 @@ def board(request: PageRequest, refusal: UserError | None = None) -> Response:
     outline = request.site.sessions.outlines().get(number)
     schedule, begun = request.site.sessions.schedule(), has_begun(meeting)
     is_closed = meeting.session.stage is Stage.CLOSED
-    with request.site.office.connect() as connection:
-        on_board = load_drafts(connection, drafts.c.session == number)
-        notices = notice.list_notices(connection, number)
-        values: dict[str, Any] = {
-            "waiting": [] if begun else load_waiting(connection, schedule, number),
-            "offered": [] if is_closed else agenda.offered_items(connection, number, meeting),
-            "dues": load_dues(connection, outline),
-            "editions": last_editions(connection, notices),
-            "to_assign": len(notice.awaiting_notice(connection, number)),
-        }
+    on_board = load_drafts(request.db, drafts.c.session == number)
+    notices = notice.list_notices(request.db, number)
+    values: dict[str, Any] = {
+        "waiting": [] if begun else load_waiting(request.db, schedule, number),
+        "offered": [] if is_closed else agenda.offered_items(request.db, number, meeting),
+        "dues": load_dues(request.db, outline),
+        "editions": last_editions(request.db, notices),
+        "to_assign": len(notice.awaiting_notice(request.db, number)),
+    }
     places = {item.id: place for place, item in enumerate(agenda_items(meeting))}
     on_board.sort(key=lambda draft: places.get(draft.row.item, len(places)))
     rows = [(draft, draft.step(places)) for draft in on_board]
@@ -91,10 +90,9 @@ def list_all(request: PageRequest) -> Response:
     """List the open drafts of all sessions, and the latest that ended without one."""
     stopped = select(drafts.c.id).where(~IS_OPEN, drafts.c.session.is_(None))
     recent = stopped.order_by(drafts.c.id.desc()).limit(RECENTLY_STOPPED)
-    with request.site.office.connect() as connection:
-        found = load_drafts(connection, IS_OPEN | drafts.c.id.in_(connection.scalars(recent).all()))
-        registered = set(connection.scalars(select(drafts.c.proposal)))
-        proposals = operations.list_proposals(connection)
+    found = load_drafts(request.db, IS_OPEN | drafts.c.id.in_(request.db.scalars(recent).all()))
+    registered = set(request.db.scalars(select(drafts.c.proposal)))
+    proposals = operations.list_proposals(request.db)
     return render(
         request,
         "draft_board/board.html",
@@ -110,8 +108,7 @@ def list_all(request: PageRequest) -> Response:
 def _board_values(request: PageRequest, rows: list[tuple[BoardDraft, Step]]) -> dict[str, Any]:
     """Return the template values that both boards use. `first` is the office's most urgent step."""
     for_office = [row for row in rows if row[1] in OFFICE_STEPS]
-    with request.site.office.connect() as connection:
-        revisions = load_revisions(request.site, connection, [draft for draft, _ in rows])
+    revisions = load_revisions(request.site, request.db, [draft for draft, _ in rows])
     return {
         "rows": rows,
         "revisions": revisions,
@@ -169,13 +166,12 @@ def assign_on_paper(request: PageRequest) -> Response:
 def show(request: PageRequest) -> Response:
     """Show the page of one draft."""
     sessions = request.site.sessions
-    with request.site.office.connect() as connection:
-        draft = get_draft(connection, parse_id(request.path["id"]))
-        row, session = draft.row, draft.row.session or 0
-        outline = sessions.outlines().get(session)
-        dues = load_dues(connection, outline)
-        revision = load_revisions(request.site, connection, [draft]).get(row.id)
-        next_notice = notice.list_notices(connection, session)[-1] if outline else ""
+    draft = get_draft(request.db, parse_id(request.path["id"]))
+    row, session = draft.row, draft.row.session or 0
+    outline = sessions.outlines().get(session)
+    dues = load_dues(request.db, outline)
+    revision = load_revisions(request.site, request.db, [draft]).get(row.id)
+    next_notice = notice.list_notices(request.db, session)[-1] if outline else ""
     items = None
     if outline:
         items = {item.id for item in agenda_items(sessions.meeting(session, OPEN_SECONDS))}

@@ -49,15 +49,14 @@ class _UnlistedBody(DirectoryEntry, frozen=True):
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the bodies that match the search, and those of the directory that the axis lacks."""
     asked = tidy(request.query.get("q", "")[:LONGEST_NAME])
-    with request.site.office.connect() as connection:
-        paper = _chosen_paper(connection, request)
-        values: dict[str, Any] = {
-            "jobs": recent_jobs(connection, request, [FETCH]),  # first: it may end meanwhile
-            "link": link_of(connection),
-            "unknown": [] if paper else _unlisted_bodies(connection, request),
-        }
-        known = Directory(connection, request.today).search(asked) if paper else []
-        new, count = search(connection, asked, SHOWN)
+    paper = _chosen_paper(request.db, request)
+    values: dict[str, Any] = {
+        "jobs": recent_jobs(request.db, request, [FETCH]),  # first: it may end meanwhile
+        "link": link_of(request.db),
+        "unknown": [] if paper else _unlisted_bodies(request.db, request),
+    }
+    known = Directory(request.db, request.today).search(asked) if paper else []
+    new, count = search(request.db, asked, SHOWN)
     found = [{"superior": "", **body.as_dict()} for body in [*known, *new][:SHOWN]]
     values |= {"paper": paper, "new": found, "count": len(known) + count}
     values |= {"asked": asked, "set_up": request.site.auth.settings.exchanges, "refusal": refusal}

@@ -46,18 +46,17 @@ def page(
 ) -> Response:
     """Show a package with its files and the checks on it."""
     today = localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        package = _get_package(connection, request)
-        files = list_enclosures(connection, package.id)
-        values: dict[str, Any] = _proposal(connection, package, request.now) | {
-            "findings": findings_on(connection, package, files, request.user.language),
-            "queue": connection.scalars(WAITING.with_only_columns(inbox.c.id)).all(),
-            "superseded": decisions.superseded(connection, package, today),
-            "entered": connection.scalar(select(incoming.c.serial).filter_by(id=package.incoming)),
-            "serial": book.next_serial(connection, today.year),
-            "doubt": book.clock_doubt(connection, today),
-            "link": link_of(connection),
-        }
+    package = _get_package(request.db, request)
+    files = list_enclosures(request.db, package.id)
+    values: dict[str, Any] = _proposal(request.db, package, request.now) | {
+        "findings": findings_on(request.db, package, files, request.user.language),
+        "queue": request.db.scalars(WAITING.with_only_columns(inbox.c.id)).all(),
+        "superseded": decisions.superseded(request.db, package, today),
+        "entered": request.db.scalar(select(incoming.c.serial).filter_by(id=package.incoming)),
+        "serial": book.next_serial(request.db, today.year),
+        "doubt": book.clock_doubt(request.db, today),
+        "link": link_of(request.db),
+    }
     closing = list(values["superseded"]) if package.state == State.WAITING else []
     if package.recall == StatusCode.RECALL_ASKED:
         closing.append(package)
@@ -181,8 +180,7 @@ def download_package(request: PageRequest) -> Response:
 def file(request: PageRequest) -> Response:
     """Respond with an enclosure, or with `?page=` a picture of one of its pages."""
     ids = {"package": parse_id(request.path["id"]), "id": parse_id(request.path["file"])}
-    with request.site.office.connect() as connection:
-        enclosure = fetch_first(connection, Enclosure, select(enclosures).filter_by(**ids))
+    enclosure = fetch_first(request.db, Enclosure, select(enclosures).filter_by(**ids))
     if enclosure and "page" not in request.query:
         return send_file(request, enclosure.file, enclosure.name)
     if not (enclosure and enclosure.report):
@@ -196,8 +194,7 @@ def file(request: PageRequest) -> Response:
 
 
 def _load_package(request: PageRequest) -> InboxMessage:
-    with request.site.office.connect() as connection:
-        return _get_package(connection, request)
+    return _get_package(request.db, request)
 
 
 def _get_package(connection: Connection, request: PageRequest, **expected: object) -> InboxMessage:
@@ -209,5 +206,4 @@ def _get_package(connection: Connection, request: PageRequest, **expected: objec
 
 def package_of_entry(request: PageRequest, subject: str) -> InboxMessage | None:
     """Return the package in which an entry of the incoming register arrived."""
-    with request.site.office.connect() as connection:
-        return find_incoming(connection, incoming=Subject.parse(subject).id)
+    return find_incoming(request.db, incoming=Subject.parse(subject).id)

@@ -142,9 +142,8 @@ def _files(connection: Connection, request: PageRequest, paper: OutgoingPaper) -
 
 def file(request: PageRequest) -> Response:
     """Respond with a file that was sent with this paper."""
-    with request.site.office.connect() as connection:
-        sent = select(outbox.c.files).filter_by(paper=get_paper(connection, request).id)
-        names = {digest: name for files in connection.scalars(sent) for digest, name in files}
+    sent = select(outbox.c.files).filter_by(paper=get_paper(request.db, request).id)
+    names = {digest: name for files in request.db.scalars(sent) for digest, name in files}
     if (digest := request.path["file"]) not in names:
         raise NotFound
     return send_file(request, digest, names[digest])
@@ -166,15 +165,14 @@ def _choices(connection: Connection, request: PageRequest) -> dict[str, Any]:
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show how a paper stands at each body, and the form that sends it."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
-        values: dict[str, Any] = {"paper": paper, "axis": offer(connection, request, paper)}
-        theirs = listed.c.code.in_([entry.organ for entry in values["axis"]["failed"]])
-        refusing = fetch_all(connection, ListedBody, select(listed).where(theirs))
-        values["phones"] = {row.code: row.phone for row in refusing}
-        hours = select(func.min(outbox.c.ended_at), func.max(outbox.c.ended_at))
-        left = hours.filter_by(paper=paper.id).where(outbox.c.fault.is_(None))
-        values["first_left"], values["last_left"] = connection.execute(left).one()
+    paper = get_paper(request.db, request)
+    values: dict[str, Any] = {"paper": paper, "axis": offer(request.db, request, paper)}
+    theirs = listed.c.code.in_([entry.organ for entry in values["axis"]["failed"]])
+    refusing = fetch_all(request.db, ListedBody, select(listed).where(theirs))
+    values["phones"] = {row.code: row.phone for row in refusing}
+    hours = select(func.min(outbox.c.ended_at), func.max(outbox.c.ended_at))
+    left = hours.filter_by(paper=paper.id).where(outbox.c.fault.is_(None))
+    values["first_left"], values["last_left"] = request.db.execute(left).one()
     values |= {"typed": request.form, "following": "following" in request.query}
     return render(request, "exchange/out.html", refusal=refusal, **values)
 
@@ -221,9 +219,8 @@ def update(request: PageRequest) -> Response:
 
 def update_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the form for an update, filled with the terms on which the paper was sent."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
-        axis, sent = offer(connection, request, paper), operations.as_sent(connection, paper.id)
+    paper = get_paper(request.db, request)
+    axis, sent = offer(request.db, request, paper), operations.as_sent(request.db, paper.id)
     if axis["hindered"] or not (sent and axis["holders"]):
         return page(request, axis["hindered"] or UserError("exchange.nobody"))
     due = f"{sent.due:%d/%m/%Y}" if sent.due else ""
@@ -271,8 +268,7 @@ def _cite_sent(connection: Connection, request: PageRequest, paper: int) -> Docu
 
 def recall(request: PageRequest) -> Response:
     """Ask for a reason, then recall the paper from all bodies."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
+    paper = get_paper(request.db, request)
     about = f"{paper.notation} {heading_of(paper.series, paper.title)}"
     return confirm_action(
         request,

@@ -98,10 +98,9 @@ def page(request: PageRequest) -> Response:
     """Show one of the lists in `VIEWS`, by default the packages that wait for the clerk."""
     view = next((value for value in VIEWS if value == request.query.get("view")), "waiting")
     counted = {value: select(func.count()).select_from(VIEWS[value].subquery()) for value in VIEWS}
-    with request.site.office.connect() as connection:
-        counts = {value: connection.execute(counted[value]).scalar_one() for value in VIEWS}
-        rows, paginator = paginate(connection, request, VIEWS[view], SHOWN)
-        values = {"link": link_of(connection), "first": connection.scalar(WAITING.limit(1))}
+    counts = {value: request.db.execute(counted[value]).scalar_one() for value in VIEWS}
+    rows, paginator = paginate(request.db, request, VIEWS[view], SHOWN)
+    values = {"link": link_of(request.db), "first": request.db.scalar(WAITING.limit(1))}
     kind = OutboxMessage if view in ("queued", "sent") else InboxMessage
     packages = [kind.from_row(row) for row in rows]
     values |= {"view": view, "counts": counts, "rows": packages, "paginator": paginator}
@@ -134,8 +133,7 @@ def poll_now(request: PageRequest) -> Response:
 
 def waiting(request: PageRequest) -> int:
     """Count the packages on which the clerk has to decide."""
-    with request.site.office.connect() as connection:
-        return count_of(connection, inbox, TO_DECIDE)
+    return count_of(request.db, inbox, TO_DECIDE)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
@@ -143,16 +141,11 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not request.site.auth.settings.exchanges or not may(actor_of(request), KEEP, None):
         return
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        first, state = fetch_first(connection, InboxMessage, WAITING.limit(1)), link_of(connection)
-        unsent = select(outgoing).where(
-            outgoing.c.id.in_(_LEFT_OUT), with_delivery(Delivery.UNSENT)
-        )
-        undelivered = fetch_all(
-            connection, OutgoingPaper, unsent.order_by(outgoing.c.id).limit(SHOWN)
-        )
-        delayed = count_of(connection, outbox, DELAYED, ~UNCONFIRMED, outbox.c.about.is_(None))
-        unconfirmed = count_of(connection, outbox, UNCONFIRMED)
+    first, state = fetch_first(request.db, InboxMessage, WAITING.limit(1)), link_of(request.db)
+    unsent = select(outgoing).where(outgoing.c.id.in_(_LEFT_OUT), with_delivery(Delivery.UNSENT))
+    undelivered = fetch_all(request.db, OutgoingPaper, unsent.order_by(outgoing.c.id).limit(SHOWN))
+    delayed = count_of(request.db, outbox, DELAYED, ~UNCONFIRMED, outbox.c.about.is_(None))
+    unconfirmed = count_of(request.db, outbox, UNCONFIRMED)
     todo = partial(Todo, act=t("registers.open"))
     if first:
         title, day = t("exchange.todo", count=waiting(request)), localtime(first.arrived_at).date()

@@ -9,7 +9,7 @@ from datetime import date
 
 from sqlalchemy import Connection, select
 
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import Due, Rule
 from office.feedback.tables import limits
 
@@ -18,7 +18,7 @@ class CaseDeadlines:
     """Calculates the deadlines of cases. It loads the limits once, so reuse it for many cases."""
 
     def __init__(self, connection: Connection) -> None:
-        self.deadlines = Deadlines(connection)
+        self.deadlines = load_deadlines(connection)
         rows = connection.execute(select(limits).order_by(limits.c.id))
         self._days = {(row.unit, row.kind): row.days for row in rows}
 

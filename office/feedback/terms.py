@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Connection
 
 from hub.clock import localtime
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import Deadlines, load_deadlines
 from office.deadlines.rules import Rule, stretch
 from office.feedback import store
 from office.feedback.rules import OPEN, Step
@@ -86,7 +86,7 @@ def carried_on(connection: Connection, case_id: int, terms: Terms, since: int) -
         if step.id < since:
             continue
         if step.step == Step.RESUMED and asked and asked <= terms.first_due:
-            terms = after_wait(Deadlines(connection), terms, asked, day)
+            terms = after_wait(load_deadlines(connection), terms, asked, day)
         elif step.step in (Step.EXTENDED, Step.REOPENED) and step.day:
             terms = terms._replace(due=max(terms.due, step.day))
     return terms

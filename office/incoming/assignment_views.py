@@ -27,8 +27,7 @@ READING_KINDS = frozenset(INSIDE_KINDS) - {"delegation"}
 
 def page(request: PageRequest) -> Response:
     """Show or save the form that assigns a paper."""
-    with request.site.office.connect() as connection:
-        people, paper = _readers(connection, request), book.get_paper(connection, request)
+    people, paper = _readers(request), book.get_paper(request.db, request)
 
     def read(connection: Connection) -> AssignmentForm:
         stored = book.get_paper(connection, request)
@@ -52,21 +51,20 @@ def page(request: PageRequest) -> Response:
         "what": paper.title[:120],
         "subjects": [f"document:{paper.id}"],
     }
-    with request.site.office.connect() as connection:
-        return render_form(
-            request,
-            read(connection),
-            "registers/form.html",
-            origin=origin,
-            act=t("incoming.assign"),
-            **words,
-        )
+    return render_form(
+        request,
+        read(request.db),
+        "registers/form.html",
+        origin=origin,
+        act=t("incoming.assign"),
+        **words,
+    )
 
 
-def _readers(connection: Connection, request: PageRequest) -> dict[str, str]:
+def _readers(request: PageRequest) -> dict[str, str]:
     """Return the names, by account, of those who could open a paper assigned to them."""
     query = select(post.c.person, unit.c.kind).join_from(post, unit)
-    posts = connection.execute(query.where(post_is_staffed(localtime(request.now).date())))
+    posts = request.db.execute(query.where(post_is_staffed(localtime(request.now).date())))
     inside = {person for person, kind in posts if kind in READING_KINDS}
     site = request.site
 

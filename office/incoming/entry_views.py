@@ -22,20 +22,19 @@ def new(request: PageRequest) -> Response:
     if paper := save_form(request, lambda _: _new_form(request), partial(_enter, request)):
         return request.redirect(f"{IN}/{paper}")
     form = _new_form(request)
-    with request.site.office.connect() as connection:
-        double = book.double_of(connection, form.data) if request.form and form.accepted() else None
-        following = t("incoming.following", serial=book.next_serial(connection, today.year))
-        return render_form(
-            request,
-            _new_form(request),
-            "registers/form.html",
-            heading=t("incoming.enter"),
-            what=t("parts.double_how") if double else following,
-            act=t("parts.save_anyway" if double else "incoming.register"),
-            origin=IN,
-            double=double,
-            doubt=book.clock_doubt(connection, today),
-        )
+    double = book.double_of(request.db, form.data) if request.form and form.accepted() else None
+    following = t("incoming.following", serial=book.next_serial(request.db, today.year))
+    return render_form(
+        request,
+        _new_form(request),
+        "registers/form.html",
+        heading=t("incoming.enter"),
+        what=t("parts.double_how") if double else following,
+        act=t("parts.save_anyway" if double else "incoming.register"),
+        origin=IN,
+        double=double,
+        doubt=book.clock_doubt(request.db, today),
+    )
 
 
 def _new_form(request: PageRequest) -> PaperForm:
@@ -82,5 +81,4 @@ def edit(request: PageRequest) -> Response:
         "act": t("parts.save"),
         "subjects": [f"document:{parse_id(request.path['id'])}"],
     }
-    with request.site.office.connect() as connection:
-        return render_form(request, read(connection), "registers/form.html", origin=origin, **words)
+    return render_form(request, read(request.db), "registers/form.html", origin=origin, **words)

@@ -90,14 +90,13 @@ def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Ta
 def book(request: PageRequest) -> Response:
     """Show the papers of the chosen year."""
     visible = readable(request) & (incoming.c.year == year_of(request))
-    with request.site.office.connect() as connection:
-        values = page_of(connection, request, BOOK, visible, JOBS)
-        values |= {
-            "following": next_serial(connection, values["today"].year),
-            "doubt": values["keeps"] and clock_doubt(connection, values["today"]),
-            "drafts": IMPORTER.waiting(connection, request),
-            "done": get_action_summary(connection, request, incoming),
-        }
+    values = page_of(request, BOOK, visible, JOBS)
+    values |= {
+        "following": next_serial(request.db, values["today"].year),
+        "doubt": values["keeps"] and clock_doubt(request.db, values["today"]),
+        "drafts": IMPORTER.waiting(request.db, request),
+        "done": get_action_summary(request.db, request, incoming),
+    }
     return render(request, "incoming/book.html", importer=IMPORTER, **values)
 
 

@@ -38,13 +38,12 @@ HISTORY_COLUMNS = (
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show a paper with its files, signatures and history, and why an action was refused."""
-    with request.site.office.connect() as connection:
-        paper = book.get_paper(connection, request)
-        story = format_history(connection, request, incoming, paper.id, HISTORY_COLUMNS)
-        in_tasks = count_of(connection, incoming, incoming.c.id == paper.id, has_open_work())
-        left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
-        waits = incoming.c.id == paper.id, incoming.c.state == State.ASSIGNED
-        handler_has_left = count_of(connection, incoming, *waits, left)
+    paper = book.get_paper(request.db, request)
+    story = format_history(request, incoming, paper.id, HISTORY_COLUMNS)
+    in_tasks = count_of(request.db, incoming, incoming.c.id == paper.id, has_open_work())
+    left = has_left(incoming.c.assignee, incoming.c.passed_on, request.today)
+    waits = incoming.c.id == paper.id, incoming.c.state == State.ASSIGNED
+    handler_has_left = count_of(request.db, incoming, *waits, left)
     files = FILES.panel(request, paper)
     subject = f"document:{paper.id}"
     return render(
@@ -131,5 +130,4 @@ def erase_secret(tx: Change, id: int) -> None:
 
 
 def _get_paper(request: PageRequest) -> IncomingPaper:
-    with request.site.office.connect() as connection:
-        return book.get_paper(connection, request)
+    return book.get_paper(request.db, request)

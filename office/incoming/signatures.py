@@ -47,9 +47,8 @@ def reports_on(
 ) -> list[tuple[str, Report | None]]:
     """Return the name of each PDF with its report, which is None until the check has run."""
     pdfs = [file for file in files if file.type == "pdf"]
-    with request.site.office.connect() as connection:
-        query = select(checks).where(checks.c.digest.in_([pdf.file for pdf in pdfs]))
-        reports = {row.digest: current_report(row.report) for row in connection.execute(query)}
+    query = select(checks).where(checks.c.digest.in_([pdf.file for pdf in pdfs]))
+    reports = {row.digest: current_report(row.report) for row in request.db.execute(query)}
     return [(pdf.name, reports.get(pdf.file)) for pdf in pdfs]
 
 

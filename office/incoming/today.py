@@ -58,11 +58,9 @@ def today(request: PageRequest, *, only_own: bool = False) -> Iterator[Todo]:
         yield from book.IMPORTER.today(request)
     first = select(incoming, func.count().over().label("papers")).limit(1)
     first = first.order_by(incoming.c.urgency == USUAL, incoming.c.due.nulls_last(), incoming.c.id)
-    with request.site.office.connect() as connection:
-        most_urgent = {
-            chore: fetch_first(connection, _MostUrgent, first.where(chores[chore]))
-            for chore in chores
-        }
+    most_urgent = {
+        chore: fetch_first(request.db, _MostUrgent, first.where(chores[chore])) for chore in chores
+    }
     t = partial(text, request.user.language)
     for chore, paper in most_urgent.items():
         if paper:

@@ -73,7 +73,6 @@ def _attending(
         invitations.c.session.in_(attending),
         invitations.c.reply.in_((Reply.DECLINED, Reply.SUBSTITUTE)),
     )
-    with request.site.office.connect() as connection:
-        for row in connection.execute(absent):
-            attending[row.session].discard(row.person)
+    for row in request.db.execute(absent):
+        attending[row.session].discard(row.person)
     return attending

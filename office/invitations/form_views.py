@@ -16,7 +16,7 @@ from hub.errors import UserError
 from hub.meeting.state.host_state import BodyKind, Host, MeetingPurpose
 from hub.web.requests import PageRequest
 from office.agenda.operations import Matter
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.invitations import operations, queries
 from office.invitations.access import get_managed, get_unopened
 from office.invitations.clashes import find_clashes
@@ -53,8 +53,7 @@ def edit(request: PageRequest) -> Response:
     """Show or save the form of a meeting that has not opened."""
     context = get_unopened(request)
     stored = operations.form_values(context.meeting)
-    with request.site.office.connect() as connection:
-        announcement = queries.get_announcement(connection, context.number)
+    announcement = queries.get_announcement(request.db, context.number)
     form = _build_form(
         request, stored | {"repeat": announcement.repeat if announcement else ""}, context
     )
@@ -79,8 +78,7 @@ def _initial_values(
     values["name"] = MONTH.sub("", values["name"])
     guests = without_substitutes(draft_of(model.meeting).guests)
     values["guests"] = tuple(guest.person for guest in guests)
-    with request.site.office.connect() as connection:
-        announcement = queries.get_announcement(connection, model.number)
+    announcement = queries.get_announcement(request.db, model.number)
     if announcement and announcement.series and not queries.later_in_series(request, model.number):
         assert announcement.usual_day is not None  # it is stored together with `series`
         day = occurrence(announcement.usual_day, Repeat(announcement.repeat), 1)
@@ -96,8 +94,7 @@ def _build_form(
     `model` is the meeting that is edited or copied. `stored` is given only when editing.
     """
     form = MeetingForm(request.user.language, with_ticks(request, *CHECKBOXES), stored)
-    with request.site.office.connect() as connection:
-        bodies = list_bodies(connection, request.today)
+    bodies = list_bodies(request.db, request.today)
     current = host_of(model.meeting).bodies if model else ()
     organized = [body for body in bodies.values() if may_organize(request, body)]
     leading = current[:1] if stored else organized
@@ -137,8 +134,7 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
             return request.redirect(f"{MEETINGS}/{number}?saved")
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        works = Deadlines(connection).works
+    works = load_deadlines(request.db).works
     return render(
         request,
         "invitations/form.html",

@@ -21,7 +21,7 @@ from hub.meeting.state.meeting import Item, Meeting
 from hub.web.requests import PageRequest
 from office.agenda.operations import Agenda, Matter
 from office.agenda.tables import links
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.tables import documents, paper_items
 from office.invitations import queries, rules
 from office.invitations.access import get_unopened
@@ -99,8 +99,7 @@ def new_occurrences(
     opening = replace(draft, agenda=tuple(typed))
     if not form.repeat.data:
         return [Occurrence(opening, None)]
-    with request.site.office.connect() as connection:
-        works = Deadlines(connection).works
+    works = load_deadlines(request.db).works
     days = rules.series_days(
         first, Repeat(form.repeat.data), form.count.data, Holidays(form.holidays.data), works
     )
@@ -131,9 +130,8 @@ def edited_occurrences(
 
     Only the changed fields are applied, so that later meetings keep their own differences.
     """
-    with request.site.office.connect() as connection:
-        current = queries.get_announcement(connection, context.number)
-        works = Deadlines(connection).works
+    current = queries.get_announcement(request.db, context.number)
+    works = load_deadlines(request.db).works
     draft = _edited_draft(request, form, context, form.day.data)
     if not (form.for_series and current and current.series):
         return [Occurrence(draft, None, context)]
@@ -203,10 +201,9 @@ def _edited_agenda(
         titles = rules.merge_titles(current_titles, before, titles)
     used = select(documents.c.item).filter_by(session=context.number)
     secret = select(paper_items.c.item).filter_by(session=context.number)
-    with request.site.office.connect() as connection:
-        linked = connection.scalars(select(links.c.item).filter_by(session=context.number))
-        agenda = rules.edit_agenda(items, titles, linked.all())
-        lost = set(connection.scalars(used.union(secret))) - {item.id for item in agenda}
+    linked = request.db.scalars(select(links.c.item).filter_by(session=context.number))
+    agenda = rules.edit_agenda(items, titles, linked.all())
+    lost = set(request.db.scalars(used.union(secret))) - {item.id for item in agenda}
     for item in items:
         if item.id in lost:
             raise UserError("invitations.item_has_files", title=item.title)
@@ -300,8 +297,7 @@ def save(
 def _record_excused(request: PageRequest, number: int) -> None:
     """Mark those who declined with a reason, or send a substitute, as excused in the attendance."""
     meeting = request.site.sessions.meeting(number, FORM_TIMEOUT)
-    with request.site.office.connect() as connection:
-        people = queries.excused(connection, number, meeting)
+    people = queries.excused(request.db, number, meeting)
     record_excuses(request.site, number, people)
 
 
@@ -396,8 +392,7 @@ def _substitute(
         return Guest(person=form.colleague.data, represents=person)
     scope = f"substitute {context.number} {person}"
     key = OutsideGuest(form.name.data, form.title.data, form.address.data).account(scope)
-    with request.site.office.connect() as connection:
-        invited = {key, *queries.invitations_to(connection, context.number)}
+    invited = {key, *queries.invitations_to(request.db, context.number)}
     if sum(other.startswith(account_prefix(scope)) for other in invited) > MAX_SUBSTITUTES:
         raise UserError("invitations.many_substitutes")
     return Guest(person=key, name=form.name.data, title=form.title.data, represents=person)

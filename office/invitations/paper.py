@@ -33,9 +33,8 @@ def print_invitation(request: PageRequest) -> Response:
     meeting = context.meeting
     body = or_404(next(iter(host_of(meeting).bodies), None))
     issuer = issuer_of(body, meeting.session.council)
-    with request.site.office.connect() as connection:
-        marked = on_paper(connection, context.number)
-        symbol = symbol_of(connection, issuer.series("invitation"), request.today)
+    marked = on_paper(request.db, context.number)
+    symbol = symbol_of(request.db, issuer.series("invitation"), request.today)
     secret = {part for item in marked for part in (item, *with_parts(meeting, item))}
     official = Official(
         kind=text("vi", "outgoing.type_invitation").upper(),

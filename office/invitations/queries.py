@@ -118,14 +118,13 @@ def invitees(meeting: Meeting) -> list[str]:
 
 def later_in_series(request: PageRequest, number: int) -> list[Announcement]:
     """Return the later, unopened meetings of a series that the user may change."""
-    with request.site.office.connect() as connection:
-        current = get_announcement(connection, number)
-        if current is None or current.series is None:
-            return []
-        later = select(announcements).where(announcements.c.id > current.id)
-        rows = fetch_all(
-            connection, Announcement, later.filter_by(series=current.series).order_by("id")
-        )
+    current = get_announcement(request.db, number)
+    if current is None or current.series is None:
+        return []
+    later = select(announcements).where(announcements.c.id > current.id)
+    rows = fetch_all(
+        request.db, Announcement, later.filter_by(series=current.series).order_by("id")
+    )
     outlines = request.site.sessions.schedule().outlines
     return [
         row for row in rows if may_manage(request, row.session) and not outlines[row.session].begun
@@ -141,10 +140,9 @@ def directory(request: PageRequest) -> dict[str, str]:
     # The highest post comes last. Every delegate is in a group, which says least about them.
     order = (unit.c.kind != "group", post.c.rank == "head", unit.c.kind == "standing")
     query = query.where(post_in_force(request.today)).order_by(*order, post.c.id.desc())
-    with request.site.office.connect() as connection:
-        highest = {row.person: row for row in connection.execute(query)}
-        delegates = delegates_on(connection, request.today)
-        unable = find_unable(connection, request.site, Action.WORK, request.today)
+    highest = {row.person: row for row in request.db.execute(query)}
+    delegates = delegates_on(request.db, request.today)
+    unable = find_unable(request.db, request.site, Action.WORK, request.today)
     posts = {person: f" · {row.title}, {row.name}" for person, row in highest.items()}
     for person, delegate in delegates.items():
         if delegate.title and (person not in highest or highest[person].kind == "group"):

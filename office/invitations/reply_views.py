@@ -186,12 +186,11 @@ def describe(
 ) -> dict[str, Any]:
     """Return what every page shows of a meeting, with the newest visible version of each file."""
     meeting = context.meeting
-    with request.site.office.connect() as connection:
-        appraised = appraised_items(connection, context.number)
-        query = select_versions(visible & listed_in(context.number, appraised))
-        visible_versions = fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
-        papers = {version.document: version for version in visible_versions}
-        marked = on_paper(connection, context.number)
+    appraised = appraised_items(request.db, context.number)
+    query = select_versions(visible & listed_in(context.number, appraised))
+    visible_versions = fetch_all(request.db, VersionDetails, query.order_by(versions.c.id))
+    papers = {version.document: version for version in visible_versions}
+    marked = on_paper(request.db, context.number)
     # An item may have been added while the guests were sent out.
     withheld = has_begun(meeting) and context.roles <= GUEST_ROLES
     return {
@@ -260,10 +259,9 @@ def _download_calendar(request: PageRequest, invitation: InvitationDetails) -> R
 
 
 def _find_invitation(request: PageRequest, number: int, person: str) -> InvitationDetails | None:
-    with request.site.office.connect() as connection:
-        return queries.find_invitation(
-            connection, invitations.c.session == number, invitations.c.person == person
-        )
+    return queries.find_invitation(
+        request.db, invitations.c.session == number, invitations.c.person == person
+    )
 
 
 def _linked_invitation(request: PageRequest) -> InvitationDetails:
@@ -273,8 +271,7 @@ def _linked_invitation(request: PageRequest) -> InvitationDetails:
     """
     opens = mail.KEYS.opens(invitations, request.path["key"], request.now)
     is_valid = (opens, ~invitations.c.withdrawn, account_is_open(invitations.c.person))
-    with request.site.office.connect() as connection:
-        return or_404(queries.find_invitation(connection, *is_valid))
+    return or_404(queries.find_invitation(request.db, *is_valid))
 
 
 def _linked_meeting(request: PageRequest, invitation: InvitationDetails) -> SessionContext:

@@ -32,10 +32,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not ahead:
         return
     person = request.session.person
-    with request.site.office.connect() as connection:
-        rows = list_invitations(
-            connection, invitations.c.session.in_(ahead), invitations.c.person == person
-        )
+    rows = list_invitations(
+        request.db, invitations.c.session.in_(ahead), invitations.c.person == person
+    )
     invited = {invitation.session: invitation for invitation in rows if not invitation.withdrawn}
     seen_series = set()
     for number, outline in ahead.items():
@@ -57,14 +56,11 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _for_organizer(request: PageRequest, number: int, outline: Outline) -> Iterator[Todo]:
     """Yield to-dos if the members have changed, replies are missing, or the series ends here."""
-    with request.site.office.connect() as connection:
-        rows = list_invitations(
-            connection, invitations.c.session == number, ~invitations.c.withdrawn
-        )
-        if not rows:
-            return
-        series = rows[0].series or 0
-        last = connection.scalar(select(func.max(announcements.c.session)).filter_by(series=series))
+    rows = list_invitations(request.db, invitations.c.session == number, ~invitations.c.withdrawn)
+    if not rows:
+        return
+    series = rows[0].series or 0
+    last = request.db.scalar(select(func.max(announcements.c.session)).filter_by(series=series))
     path = f"{MEETINGS}/{number}"
     if members_changed(request, outline):
         yield _todo(request, outline, "outdated", path)

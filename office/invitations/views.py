@@ -70,8 +70,7 @@ def _listing(request: PageRequest) -> dict[str, Any]:
         ~invitations.c.withdrawn,
         announcements.c.starts >= str(request.today),
     )
-    with request.site.office.connect() as connection:
-        invited = {row.session: row for row in queries.list_invitations(connection, *is_ahead)}
+    invited = {row.session: row for row in queries.list_invitations(request.db, *is_ahead)}
     return {
         "rows": paginator.slice(rows),
         "paginator": paginator,
@@ -88,12 +87,11 @@ def detail(request: PageRequest) -> Response:
     context = get_meeting(request)
     manages = may_manage(request, context.number)
     values = describe(request, context, findable(reader_of(request)))
-    with request.site.office.connect() as connection:
-        values["announcement"] = queries.get_announcement(connection, context.number)
-        values["invited"] = queries.invitations_to(connection, context.number)
-        if manages:
-            values |= _progress(connection, context.number)
-            values["unreadable"] = unreadable_items(connection, context.number, context.meeting)
+    values["announcement"] = queries.get_announcement(request.db, context.number)
+    values["invited"] = queries.invitations_to(request.db, context.number)
+    if manages:
+        values |= _progress(request.db, context.number)
+        values["unreadable"] = unreadable_items(request.db, context.number, context.meeting)
     if manages and not (has_begun(context.meeting) or host_of(context.meeting).instant):
         values |= _preparation(request, context, values)
     return render(
@@ -155,8 +153,7 @@ def _preparation(
 def _unrepresented(request: PageRequest, meeting: Meeting) -> list[str]:
     """Return the bodies that are always invited, but of which nobody is on the list."""
     names = host_of(meeting).invited
-    with request.site.office.connect() as connection:
-        usual = representatives(connection, names, draft_of(meeting).starts.date())
+    usual = representatives(request.db, names, draft_of(meeting).starts.date())
     represented = represented_bodies(outline_of(meeting), usual)
     return [name for name in names if name not in represented]
 
@@ -164,8 +161,7 @@ def _unrepresented(request: PageRequest, meeting: Meeting) -> list[str]:
 def members_changed(request: PageRequest, outline: Outline) -> bool:
     """Say whether the posts or rules for a meeting's day have changed since it was planned."""
     day = datetime.fromisoformat(outline.timetable[0].starts).date()
-    with request.site.office.connect() as connection:
-        bodies = list_bodies(connection, day)
+    bodies = list_bodies(request.db, day)
     return any(bodies.get(body.key) != body for body in (outline.host or Host()).bodies)
 
 
@@ -174,8 +170,7 @@ def refresh(request: PageRequest) -> Response:
     first = get_unopened(request).number
     numbers = [first, *(row.session for row in queries.later_in_series(request, first))]
     for number, meeting in load_meetings(request, numbers).items():
-        with request.site.office.connect() as connection:
-            has_moved = queries.has_moved(connection, number, meeting)
+        has_moved = queries.has_moved(request.db, number, meeting)
         guests = {"guests": without_substitutes(draft_of(meeting).guests)} if has_moved else {}
         update_meeting(request.site, request.session.person, number, after=meeting.number, **guests)
     meetings = load_meetings(request, numbers)

@@ -64,8 +64,7 @@ def for_delegate(request: PageRequest) -> Response:
     # An open page redraws itself, so an item that is withheld must still answer, with nothing.
     gone = AgendaLine("", 0, text(request.user.language, "item_briefs.title"))
     line = next((line for line in agenda if line.id == request.query["item"]), gone)
-    with request.site.office.connect() as connection:
-        papers = shelf_of(connection, reader_of(request), context.number)["documents"]
+    papers = shelf_of(request.db, reader_of(request), context.number)["documents"]
     brief = load_brief(request, line.id, request.user.language)
     return render(
         request, "item_briefs/own.html", held=context, item=line, brief=brief, papers=papers
@@ -90,10 +89,9 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
     )
     here = (links.c.session == context.number) & (links.c.item == line.id)
     known = promise.session.is_(None) | promise.session.not_in(request.user.hidden_meetings())
-    with request.site.office.connect() as connection:
-        is_open = bool(open_places(connection, reader_of(request), line.id))
-        own_links = connection.execute(linked.where(here, known).order_by(links.c.id)).all()
-        choices = connection.execute(recent.where(known).limit(MOST_PROMISES)).all()
+    is_open = bool(open_places(request.db, reader_of(request), line.id))
+    own_links = request.db.execute(linked.where(here, known).order_by(links.c.id)).all()
+    choices = request.db.execute(recent.where(known).limit(MOST_PROMISES)).all()
     return render(
         request,
         "item_briefs/preview.html",
@@ -167,12 +165,11 @@ def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
     """Return the items that have a paper for this reader, or a link."""
     reader, meeting = reader_of(request), known_meeting(request, context.number, context.meeting)
     closed = reader.closed_in(context.number)
-    with request.site.office.connect() as connection:
-        papers = shelf_of(connection, reader, context.number)["documents"]
-        filled = {paper["item"] for paper in papers}
-        if context.roles & (MEMBERS | KEEPERS):
-            linked = select(links.c.item).filter_by(session=context.number)
-            filled.update(connection.scalars(linked))
+    papers = shelf_of(request.db, reader, context.number)["documents"]
+    filled = {paper["item"] for paper in papers}
+    if context.roles & (MEMBERS | KEEPERS):
+        linked = select(links.c.item).filter_by(session=context.number)
+        filled.update(request.db.scalars(linked))
     return [
         AgendaLine(item, number, meeting.items[item].title)
         for number, item in enumerate(meeting.agenda, 1)

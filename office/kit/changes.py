@@ -21,6 +21,7 @@ from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table, Tex
 from sqlalchemy.exc import IntegrityError
 
 from db.engine import write
+from db.reader import forget_reads
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
 from hub.settings import Settings
@@ -243,6 +244,7 @@ def change(engine: Engine, acting_user: ActingUser, now: int) -> Iterator[Change
             with change_within(connection, acting_user, now) as following:
                 following.request = tx.request
                 follow_up(following)
+    forget_reads(tx.touched)
 
 
 def _call_hooks(tx: Change) -> None:

@@ -46,8 +46,7 @@ def _was_notified_of(request: PageRequest) -> bool:
     user = request.user
     if not user.path.startswith("/office/") or not may_see(request.site, user, NOTICE_CLOSED):
         return False
-    with request.site.office.connect() as connection:
-        return has_notice(connection, request.session.person, user.path)
+    return has_notice(request.db, request.session.person, user.path)
 
 
 def render_refusal(request: PageRequest, error: UserError, origin: str = "") -> Response:

@@ -80,8 +80,7 @@ def _manual_page(request: PageRequest) -> str:
 
 def _count_unread(request: PageRequest) -> int:
     try:
-        with request.site.office.connect() as connection:
-            return unread(connection, request.session.person)
+        return unread(request.db, request.session.person)
     except SQLAlchemyError:  # pages needed in a sitting must work without the office database
         return 0
 

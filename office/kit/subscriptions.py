@@ -124,8 +124,7 @@ class Subscriptions(Struct, frozen=True):
 
         Reopening an account therefore does not bring an old address back.
         """
-        with request.site.office.connect() as connection:
-            row = fetch_first(connection, Subscription, select(self.table).filter_by(**values))
+        row = fetch_first(request.db, Subscription, select(self.table).filter_by(**values))
         if row is None:
             return None
         closings = entries_about(request.site.auth, AuditAction.ACCOUNT_CLOSED, row.person)

@@ -36,8 +36,7 @@ def serves_delegation(request: PageRequest) -> bool:
         return False
     if request.user.has_delegation is None:
         try:
-            with request.site.office.connect() as connection:
-                request.user.has_delegation = delegation_unit(connection) is not None
+            request.user.has_delegation = delegation_unit(request.db) is not None
         except SQLAlchemyError:  # pages needed in a sitting must work without this database
             request.user.has_delegation = False
     return request.user.has_delegation

@@ -70,11 +70,11 @@ class ThreadList(NamedTuple):
     verdicts: dict[Verdict, int]
 
 
-def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFilter) -> ThreadList:
+def list_threads(request: PageRequest, wanted: ThreadFilter) -> ThreadList:
     """Return one page of the filtered threads, by rank and age, with the counts of all."""
     today = request.today
-    every = spoken_threads(connection, unheard=wanted.unheard)
-    spoken = with_tasks(connection, [thread for thread in every if _is_wanted(thread, wanted)])
+    every = spoken_threads(request.db, unheard=wanted.unheard)
+    spoken = with_tasks(request.db, [thread for thread in every if _is_wanted(thread, wanted)])
     chosen = _chosen(wanted)
     tied = {row.id for thread in spoken for row in thread.counted}
     shown_alone = _having_tasks() if wanted.having else _voters_say(*Confirmation) | _having_tasks()
@@ -84,7 +84,7 @@ def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFil
     order = [
         # Rank, day of the last event, then the thread's key or the lone petition's id.
         (at, sign * moved.toordinal(), "", id)
-        for id, at, moved in connection.execute(lone)
+        for id, at, moved in request.db.execute(lone)
         if id not in tied and wanted.having in ("", "task") and not wanted.verdict
     ]
     having = (
@@ -96,14 +96,14 @@ def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFil
     order += [(rank(thread), sign * thread.moved.toordinal(), thread.key, 0) for thread in having]
     paginator = Paginator(request, len(order), SIZE)
     page = paginator.slice(sorted(order))
-    alone = with_tasks(connection, lone_threads(connection, [id for *_, id in page if id]))
+    alone = with_tasks(request.db, lone_threads(request.db, [id for *_, id in page if id]))
     by_key = {thread.key: thread for thread in (*spoken, *alone)}
     shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
     query = select(petitions.c.field).where(petitions.c.field != "").distinct()
-    counts = _counts(connection, chosen, spoken)
+    counts = _counts(request.db, chosen, spoken)
     fields, lists = (
-        sorted(connection.scalars(query)),
-        _list_links(connection, wanted, counts["voters"]),
+        sorted(request.db.scalars(query)),
+        _list_links(request.db, wanted, counts["voters"]),
     )
     verdicts = count_verdicts(
         thread.judgement(promise, today) for thread in spoken for promise in thread.promises

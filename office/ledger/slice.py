@@ -40,10 +40,9 @@ class Owed(NamedTuple):
 
 def still_owed(request: PageRequest, subject: str) -> Owed | None:
     """Return the promises and written answers that bodies still owe, or None if there are none."""
-    with request.site.office.connect() as connection:
-        judged = judged_promises(connection, request.today)
-        answers = connection.scalars(select(questions.c.id).where(questions.c.owed_by.is_not(None)))
-        count = len(answers.all())
+    judged = judged_promises(request.db, request.today)
+    answers = request.db.scalars(select(questions.c.id).where(questions.c.owed_by.is_not(None)))
+    count = len(answers.all())
     promises = [
         OwedPromise(
             f"{THREAD}?promise={row.id}",

@@ -77,9 +77,8 @@ def _passage(promise: Promise) -> Passage:
 
 def promise_tasks(request: PageRequest, subject: str) -> AssignedTasks:
     """Return the tasks of all promises of a session, named as `promise:SESSION`."""
-    with request.site.office.connect() as connection:
-        offered = _promise_subjects(connection, int(subject.removeprefix("promise:")))
-        parts = parts_of(connection, request, offered, tasks.c.subject.startswith(f"{subject}:"))
+    offered = _promise_subjects(request.db, int(subject.removeprefix("promise:")))
+    parts = parts_of(request, offered, tasks.c.subject.startswith(f"{subject}:"))
     return AssignedTasks(parts, "", request.today)
 
 
@@ -91,13 +90,12 @@ def _promise_subjects(connection: Connection, session: int) -> list[str]:
 def thread_steps(request: PageRequest, subject: str) -> list[Step]:
     """Return the other steps of the threads that contain a task's subject."""
     parsed = Subject.parse(subject)
-    with request.site.office.connect() as connection:
-        steps = [
-            step
-            for thread in _threads(connection, parsed)
-            if subject in thread.subjects
-            for step in _steps(thread, parsed.kind, request.user.language)
-        ]
+    steps = [
+        step
+        for thread in _threads(request.db, parsed)
+        if subject in thread.subjects
+        for step in _steps(thread, parsed.kind, request.user.language)
+    ]
     return list(dict.fromkeys(steps))[:MAX_STEPS]
 
 

@@ -55,9 +55,8 @@ def session_names(request: PageRequest) -> dict[int, str]:
     """Return the name of each session, and of each hearing with an issued record, by number."""
     names = distinct_names(request.site.sessions.outlines())
     hearings = select(*promises.c["session", "day"]).where(promises.c.id.contains(FROM_HEARING))
-    with request.site.office.connect() as connection:
-        for row in connection.execute(hearings.distinct()):
-            names[row.session] = text("vi", "ledger.hearing", day=format_value(row.day))
+    for row in request.db.execute(hearings.distinct()):
+        names[row.session] = text("vi", "ledger.hearing", day=format_value(row.day))
     return names
 
 
@@ -69,8 +68,7 @@ def verdict_counts(connection: Connection, today: date) -> dict[Verdict, int]:
 def promise_results(request: PageRequest, session: int) -> PromiseResults:
     """Return a session's verdicts for its questioning page and report."""
     language = request.user.language
-    with request.site.office.connect() as connection:
-        judged = judged_promises(connection, request.today, session)
+    judged = judged_promises(request.db, request.today, session)
     counts = count_verdicts(entry.judgement for entry in judged)
     return PromiseResults(
         by_id={

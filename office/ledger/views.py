@@ -55,11 +55,10 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     wanted = ThreadFilter(
         session, query.get("field", ""), newest, _may_see_unheard(request), having, verdict
     )
-    with request.site.office.connect() as connection:
-        thread_list = list_threads(connection, request, wanted)
-        waiting = count_waiting(connection) if request.user.may(KEEP.allowed) else 0
-        narrowed = session or wanted.field or having or thread_list.paginator.offset
-        supervisions = [] if narrowed else list_supervisions(connection, limit=SIZE)
+    thread_list = list_threads(request, wanted)
+    waiting = count_waiting(request.db) if request.user.may(KEEP.allowed) else 0
+    narrowed = session or wanted.field or having or thread_list.paginator.offset
+    supervisions = [] if narrowed else list_supervisions(request.db, limit=SIZE)
     sessions = sorted(session_names(request).items(), reverse=True)
     context = {"listed": thread_list, "wanted": wanted, "sessions": sessions}
     return _render_page(
@@ -77,35 +76,33 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
 def thread_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the threads through the petition, question, promise or resolution that the URL names."""
     query = _query(request)
-    with request.site.office.connect() as connection:
-        results = threads(
-            connection,
-            petition=parse_id(query.get("petition", "")),
-            question=query.get("question", ""),
-            promise=query.get("promise", ""),
-            resolution=parse_id(query.get("resolution", "")),
-            unheard=_may_see_unheard(request),
-        )
-        newest = OPEN.order_by(None).order_by(resolutions.c.id.desc()).limit(CHOICES)
-        asked = select(questions).order_by(questions.c.day.desc(), questions.c.id).limit(CHOICES)
-        keeps = request.user.may(KEEP.allowed)
-        menus = {
-            "resolutions": fetch_all(connection, SubmittedResolution, newest) if keeps else [],
-            "questions": fetch_all(connection, AskedQuestion, asked) if keeps else [],
-        }
-        sides = sides_of(connection, results) | {"hears": request.user.may(HEAR.allowed)}
+    results = threads(
+        request.db,
+        petition=parse_id(query.get("petition", "")),
+        question=query.get("question", ""),
+        promise=query.get("promise", ""),
+        resolution=parse_id(query.get("resolution", "")),
+        unheard=_may_see_unheard(request),
+    )
+    newest = OPEN.order_by(None).order_by(resolutions.c.id.desc()).limit(CHOICES)
+    asked = select(questions).order_by(questions.c.day.desc(), questions.c.id).limit(CHOICES)
+    keeps = request.user.may(KEEP.allowed)
+    menus = {
+        "resolutions": fetch_all(request.db, SubmittedResolution, newest) if keeps else [],
+        "questions": fetch_all(request.db, AskedQuestion, asked) if keeps else [],
+    }
+    sides = sides_of(request.db, results) | {"hears": request.user.may(HEAR.allowed)}
     context = {"keeps": keeps, "typed": request.form, **menus}
     return _render_page(request, "ledger/thread.html", error, results, **context, **sides)
 
 
 def proposals_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the likeliest proposed link, after those that the user has skipped."""
-    with request.site.office.connect() as connection:
-        total = count_waiting(connection)
-        at = parse_id(request.query.get("skip", "")) % (total or 1)
-        ordered = WAITING.order_by(proposals.c.score.desc(), proposals.c.id)
-        first = connection.execute(ordered.offset(at).limit(1)).first()
-        ends = first and ends_of(connection, Link(*first))
+    total = count_waiting(request.db)
+    at = parse_id(request.query.get("skip", "")) % (total or 1)
+    ordered = WAITING.order_by(proposals.c.score.desc(), proposals.c.id)
+    first = request.db.execute(ordered.offset(at).limit(1)).first()
+    ends = first and ends_of(request.db, Link(*first))
     return _render_page(request, "ledger/links.html", error, [], ends=ends, at=at, total=total)
 
 
@@ -159,13 +156,12 @@ def _disputed_task(request: PageRequest, results: list[Thread]) -> Work | None:
         actor_of(request),
         (work for thread in results for work in thread.tasks if work.disputed),
     )
-    with request.site.office.connect() as connection:
-        works = (
-            work
-            for work in disputed
-            if decides(connection, actor, store.get_task(connection, work.id), request.today)
-        )
-        return next(works, None)
+    works = (
+        work
+        for work in disputed
+        if decides(request.db, actor, store.get_task(request.db, work.id), request.today)
+    )
+    return next(works, None)
 
 
 def _render_page(
@@ -194,8 +190,7 @@ def _promises_not_kept(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for broken promises. It is marked as waiting, since bodies owe them."""
     if not request.user.may(READ.allowed):
         return
-    with request.site.office.connect() as connection:
-        count = verdict_counts(connection, request.today)[Verdict.NOT_KEPT]
+    count = verdict_counts(request.db, request.today)[Verdict.NOT_KEPT]
     if count:
         yield Todo(
             title=text(request.user.language, "ledger.todo_not_kept", count=count),
@@ -209,8 +204,7 @@ def _proposed_links(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do if proposed links wait for a decision."""
     if not request.user.may(KEEP.allowed):
         return
-    with request.site.office.connect() as connection:
-        count = count_waiting(connection)
+    count = count_waiting(request.db)
     if count:
         title = text(request.user.language, "ledger.todo", count=count)
         yield Todo(title=title, path=LINKS, act=text(request.user.language, "ledger.look"))

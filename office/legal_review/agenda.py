@@ -145,8 +145,7 @@ def obsolete_items_of(
 
 def take_off_agenda(request: PageRequest, session: int, finding: Finding) -> None:
     """Remove a finding's obsolete items from one meeting's agenda."""
-    with request.site.office.connect() as connection:
-        obsolete = obsolete_items_of(connection, request, finding)
+    obsolete = obsolete_items_of(request.db, request, finding)
     for placed in obsolete:
         if placed.session == session:
             Agenda.of(request, session).remove(placed.subject, say("why_removed"))
@@ -159,8 +158,7 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     """
     if not any(key.startswith(f"{BodyKind.STANDING}:") for key in bodies):
         return []
-    with request.site.office.connect() as connection:
-        found = load_findings(connection, IN_PROGRESS, request.today)
+    found = load_findings(request.db, IN_PROGRESS, request.today)
     placed = placements_of(request.site, found)
     return [
         _matter(finding, is_council=False)

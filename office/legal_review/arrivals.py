@@ -60,13 +60,12 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     if not request.user.may(KEEP.allowed):
         return None
     paper, files = Subject.parse(subject).id, []
-    with request.site.office.connect() as connection:
-        for file in connection.execute(_files_of(paper)).all():
-            # The queue first: a file that is read meanwhile then still has its act.
-            queued = select(queued_files).filter_by(origin=_origin(file.id))
-            entry = connection.execute(queued).first()
-            act = connection.scalar(select(entered.c.id).filter_by(file=file.file).limit(1))
-            files.append((file, entry, act and f"{LIBRARY}/{entered_key(act)}"))
+    for file in request.db.execute(_files_of(paper)).all():
+        # The queue first: a file that is read meanwhile then still has its act.
+        queued = select(queued_files).filter_by(origin=_origin(file.id))
+        entry = request.db.execute(queued).first()
+        act = request.db.scalar(select(entered.c.id).filter_by(file=file.file).limit(1))
+        files.append((file, entry, act and f"{LIBRARY}/{entered_key(act)}"))
     return {"page": f"{IN}/{paper}", "files": files} if files else None
 
 

@@ -9,7 +9,7 @@ from collections.abc import Collection
 
 from hub.web.requests import PageRequest
 from office.agenda.links import linked_subjects
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
@@ -43,9 +43,8 @@ def finding_draft(request: PageRequest, key: str) -> PaperDraft | None:
     if finding is None:
         return None
     row, act = finding.row, finding.act
-    with request.site.office.connect() as connection:
-        reviewer = get_issuer(connection, row.reviewer, request.site.council())
-        limit = Deadlines(connection).due(ANSWER_LIMIT, row.day).rule
+    reviewer = get_issuer(request.db, row.reviewer, request.site.council())
+    limit = load_deadlines(request.db).due(ANSWER_LIMIT, row.day).rule
     by_standing = row.reviewer == STANDING_COMMITTEE
     facts = [
         say("paper_basis", article=32 if by_standing else 35),
@@ -78,8 +77,7 @@ def submission_draft(request: PageRequest, key: str) -> PaperDraft | None:
     if finding is None or not session.isdecimal() or session != str(finding.session):
         return None
     act, council = finding.act, request.site.council()
-    with request.site.office.connect() as connection:
-        standing = issuing_units(connection).get(STANDING_COMMITTEE)
+    standing = issuing_units(request.db).get(STANDING_COMMITTEE)
     facts = [
         say("submission_to", council=council),
         say("submission_basis"),
@@ -106,8 +104,7 @@ def _find_readable(request: PageRequest, key: str) -> Finding | None:
     """Return the finding whose id is exactly this key, if the user may read the library."""
     if not request.user.may(READ.allowed):
         return None
-    with request.site.office.connect() as connection:
-        finding = load_finding(connection, parse_id(key), request.today)
+    finding = load_finding(request.db, parse_id(key), request.today)
     return finding if finding and key == str(finding.row.id) else None
 
 

@@ -22,9 +22,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """
     if not request.user.may(WRITE.allowed):
         return
-    with request.site.office.connect() as connection:
-        found = load_findings(connection, IN_PROGRESS, request.today)
-        obsolete = obsolete_items(connection, request) if request.user.may(OFFICE) else []
+    found = load_findings(request.db, IN_PROGRESS, request.today)
+    obsolete = obsolete_items(request.db, request) if request.user.may(OFFICE) else []
     writable = [finding for finding in found if may(actor_of(request), WRITE, finding.row)]
     groups = {
         "submit": [

@@ -133,8 +133,7 @@ def add(request: PageRequest) -> Response:
             raise NotFound
         return finding_form(request, reviewers(connection, request))
 
-    with request.site.office.connect() as connection:
-        act = or_404(acts_by_id(connection, [id], request.today).get(id))
+    act = or_404(acts_by_id(request.db, [id], request.today).get(id))
     return _show_or_save(request, act, build_form)
 
 
@@ -147,8 +146,7 @@ def edit(request: PageRequest) -> Response:
             raise UserError("legal_review.locked")
         return finding_form(request, reviewers(connection, request), finding.row)
 
-    with request.site.office.connect() as connection:
-        finding = _get_writable(connection, request)
+    finding = _get_writable(request.db, request)
     return _show_or_save(request, finding.act, build_form, finding.row.id)
 
 
@@ -166,16 +164,14 @@ def _show_or_save(
             return request.redirect(act.path)
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        form = build_form(connection)
+    form = build_form(request.db)
     values = {"act": act, "cited": cite(act), "refusal": refusal}
     return render_form(request, form, "legal_review/form.html", **values)
 
 
 def show(request: PageRequest) -> Response:
     """Redirect to the page of a finding's act."""
-    with request.site.office.connect() as connection:
-        finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
+    finding = or_404(load_finding(request.db, parse_id(request.path["id"]), request.today))
     return request.redirect(finding.act.path)
 
 
@@ -185,8 +181,7 @@ def close(request: PageRequest) -> Response:
     def perform(tx: Change, reason: str) -> None:
         operations.close_finding(tx, _get_writable(tx.connection, request), reason)
 
-    with request.site.office.connect() as connection:
-        finding = _get_writable(connection, request)
+    finding = _get_writable(request.db, request)
     return confirm_action(request, "legal_review.close", cite(finding.act), perform)
 
 
@@ -211,8 +206,7 @@ def judge(request: PageRequest) -> Response:
 def change_agenda(request: PageRequest) -> Response:
     """Put a finding on a meeting's agenda, or take it off."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        finding = or_404(load_finding(connection, parse_id(request.path["id"]), request.today))
+    finding = or_404(load_finding(request.db, parse_id(request.path["id"]), request.today))
     if "remove" in request.form:
         agenda.take_off_agenda(request, context.number, finding)
     else:

@@ -46,9 +46,8 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
     language = request.user.language
     papers = (subject.id for subject in map(Subject.parse, subjects) if subject.kind == "paper")
     for paper in papers:
-        with request.site.office.connect() as connection:
-            letter = store.find_by_step(connection, steps.c.paper == paper)
-            last = deciding_step(steps_of(connection, letter.id)) if letter else None
+        letter = store.find_by_step(request.db, steps.c.paper == paper)
+        last = deciding_step(steps_of(request.db, letter.id)) if letter else None
         if letter and last and last.paper == paper:
             title = text(language, "letters.annul_title", code=letter.code)
             detail = text(language, "letters.annul_detail")

@@ -48,22 +48,20 @@ OFFERED = 5
 def page(request: PageRequest) -> Response:
     """Show the letter in the URL with its steps, papers, deadline and history."""
     today = localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, READ)
-        identities = Identities(connection, request.site.auth.settings)
-        values = _about_writer(connection, request, letter) | {
-            "unsigned": awaits_signature(letter) and identities.has_name(letter.writer),
-            "done": get_action_summary(connection, request, steps),
-            "story": format_history(
-                connection,
-                request,
-                letters,
-                letter.id,
-                (*labels.EDITED, labels.STATE),
-                _history_verb,
-            ),
-        }
-        unnumbered = _unnumbered(connection, letter)
+    letter = store.get_requested_letter(request.db, request, READ)
+    identities = Identities(request.db, request.site.auth.settings)
+    values = _about_writer(request, letter) | {
+        "unsigned": awaits_signature(letter) and identities.has_name(letter.writer),
+        "done": get_action_summary(request.db, request, steps),
+        "story": format_history(
+            request,
+            letters,
+            letter.id,
+            (*labels.EDITED, labels.STATE),
+            _history_verb,
+        ),
+    }
+    unnumbered = _unnumbered(request.db, letter)
     due, its_papers = store.due_of(letter), select(steps.c.paper).filter_by(letter=letter.id)
     values |= {
         "lacks_summary": letter.summary == placeholder(),
@@ -84,8 +82,7 @@ def page(request: PageRequest) -> Response:
 
 def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the URL of a letter's outgoing paper, if the user may read that letter."""
-    with request.site.office.connect() as connection:
-        letter = store.find_by_step(connection, steps.c.paper == paper.id)
+    letter = store.find_by_step(request.db, steps.c.paper == paper.id)
     return chosen_path(paper) if letter and may(actor_of(request), READ, letter) else None
 
 
@@ -110,26 +107,24 @@ def _unnumbered(connection: Connection, letter: Letter) -> int | None:
     return paper_id
 
 
-def _about_writer(
-    connection: Connection, request: PageRequest, letter: Letter
-) -> dict[str, object]:
+def _about_writer(request: PageRequest, letter: Letter) -> dict[str, object]:
     """Return the template values that depend on whether the writer is protected."""
-    identities = Identities(connection, request.site.auth.settings)
-    shown, linked = identities.one(letter.writer), store.family(connection, letter.id)
-    same_writer = _by_same_writer(connection, identities, shown.writer) if shown.writer else []
-    course = papers.load_course(connection, letter, identities)
+    identities = Identities(request.db, request.site.auth.settings)
+    shown, linked = identities.one(letter.writer), store.family(request.db, letter.id)
+    same_writer = _by_same_writer(request.db, identities, shown.writer) if shown.writer else []
+    course = papers.load_course(request.db, letter, identities)
     linked_ids = {each.id for each in linked}
-    logged = list(connection.scalars(select(looks.c.field).filter_by(writer=shown.id)))
+    logged = list(request.db.scalars(select(looks.c.field).filter_by(writer=shown.id)))
     return {
         "steps": course,
         "sent": [step.id for step in course if papers.first_of(course, step).act in TO_WRITER],
         "letter": identities.masked([letter])[0],
         "shown": shown,
         "originals": identities.originals(shown.id) if shown.writer else [],
-        "permitted": has_permit(connection, request.session.person),
+        "permitted": has_permit(request.db, request.session.person),
         "looks": len(logged) - logged.count("typed"),
         "typed": logged.count("typed"),
-        "scans": scans_of(connection, letter.id, None if shown.protected else identities.key),
+        "scans": scans_of(request.db, letter.id, None if shown.protected else identities.key),
         "linked": identities.masked(entry for entry in linked if entry.id != letter.id),
         "same": [entry for entry in same_writer if entry.id not in linked_ids][:OFFERED],
     }

@@ -36,10 +36,9 @@ def new(request: PageRequest) -> Response:
     """Show the form for a new letter, or register the letter."""
     if letter := save_form(request, partial(_new_form, request), partial(_receive, request)):
         return request.redirect(f"{PATH}/{letter}")
-    with request.site.office.connect() as connection:
-        form = _new_form(request, connection)
-        if request.form:
-            form.accepted()
+    form = _new_form(request, request.db)
+    if request.form:
+        form.accepted()
     # Until a class is chosen, it may be a denunciation.
     secret = request.form and form.kind.data in ("", *PROTECTED)
     return show_filled(
@@ -70,13 +69,12 @@ def edit(request: PageRequest) -> Response:
     """Show the form that edits a letter, or save it. `?earlier=` prefills a linked letter."""
     if saved_id := save_form(request, partial(_edit_form, request), partial(_amend, request)):
         return request.redirect(f"{PATH}/{saved_id}")
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, KEEP)
-        form = _edit_form(request, connection)
-        if request.form:
-            form.accepted()
-        elif "earlier" in request.query:
-            form.earlier.data = request.query["earlier"][:30]
+    letter = store.get_requested_letter(request.db, request, KEEP)
+    form = _edit_form(request, request.db)
+    if request.form:
+        form.accepted()
+    elif "earlier" in request.query:
+        form.earlier.data = request.query["earlier"][:30]
     scrub_form(request, form, letter.writer, ("summary", "neutral", "earlier"))
     return show_filled(request, form, "edit", f"{PATH}/{letter.id}", letter=letter)
 

@@ -32,11 +32,10 @@ def count_letters(request: PageRequest, flags: dict[str, ColumnElement[bool]]) -
     flagged = (func.count().filter(condition) for condition in flags.values())
     counted = select(letters.c.kind, letters.c.outcome, func.count(), *flagged)
     counted = counted.where(permitted(actor_of(request), READ, letters))
-    with request.site.office.connect() as connection:
-        years = sorted({today.year, *connection.scalars(select(letters.c.year).distinct())})
-        requested = parse_id(request.query.get("year", ""))
-        year = requested if requested in years else today.year
-        rows = connection.execute(counted.filter_by(year=year).group_by("kind", "outcome")).all()
+    years = sorted({today.year, *request.db.scalars(select(letters.c.year).distinct())})
+    requested = parse_id(request.query.get("year", ""))
+    year = requested if requested in years else today.year
+    rows = request.db.execute(counted.filter_by(year=year).group_by("kind", "outcome")).all()
     counts: Counter[tuple[str, str]] = Counter()
     for kind, outcome, count, *of_flags in rows:
         for line, number in (

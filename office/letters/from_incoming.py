@@ -42,8 +42,7 @@ def to_letters(request: PageRequest) -> Response:
     if request.form and form.accepted():
         letter = run_idempotent(request, partial(_move, request, form.data))
         return request.redirect(f"{store.PATH}/{letter}")
-    with request.site.office.connect() as connection:
-        paper = _get_paper(connection, request)
+    paper = _get_paper(request.db, request)
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
         writer = writer_in(f"{paper.title}\nNgười gửi: {paper.sender}")
         stored = {"summary": paper.title, "name": writer.name, "address": writer.address}

@@ -44,10 +44,9 @@ def to_letters(request: PageRequest) -> Response:
     if request.form and form.accepted():
         letter = run_idempotent(request, partial(_move, request, form.data))
         return request.redirect(f"{letters.PATH}/{letter}")
-    with request.site.office.connect() as connection:
-        petition = queue.get_unsent_petition(connection, request)
-        merged = family(connection, petition.id).merged
-        sent = connection.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
+    petition = queue.get_unsent_petition(request.db, request)
+    merged = family(request.db, petition.id).merged
+    sent = request.db.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
         writer = writer_in(petition.text) if petition.source != PetitionSource.ONLINE else Writer()
         stored = {"summary": petition.text, "name": writer.name, "address": writer.address}

@@ -59,8 +59,7 @@ def look(request: PageRequest) -> Response:
         return _page(request, id, "", error)
     reason = mask_writer(writer, request.form.get("reason", ""), protected=True)
     if field == "originals":
-        with request.site.office.connect() as connection:
-            value = "\n\n".join(_identities(request, connection).originals(id))
+        value = "\n\n".join(_identities(request, request.db).originals(id))
     else:
         value = getattr(writer, field)
     return _page(request, id, "", field=field, value=value, why=reason)
@@ -88,16 +87,15 @@ def _page(
     request: PageRequest, id: int, what: str, error: UserError | None = None, **seen: str
 ) -> Response:
     """Render a writer's page. `what` names the file that is asked for, `seen` a revealed field."""
-    with request.site.office.connect() as connection:
-        identities = _identities(request, connection)
-        shown = identities.one(id)
-        optional = {"email": identities.has_email(id), "originals": identities.has_originals(id)}
-        fields = [*FIELDS, *filter(optional.get, optional)]
-        values = {
-            "origin": _origin(connection, id),
-            "permitted": has_permit(connection, request.session.person),
-            "liftable": shown.protected and not is_denouncer(connection, id),
-        }
+    identities = _identities(request, request.db)
+    shown = identities.one(id)
+    optional = {"email": identities.has_email(id), "originals": identities.has_originals(id)}
+    fields = [*FIELDS, *filter(optional.get, optional)]
+    values = {
+        "origin": _origin(request.db, id),
+        "permitted": has_permit(request.db, request.session.person),
+        "liftable": shown.protected and not is_denouncer(request.db, id),
+    }
     values |= {"shown": shown, "what": what, "fields": fields, "seen": seen, "refusal": error}
     return render(request, "letters/look.html", **values)
 
@@ -105,8 +103,7 @@ def _page(
 def correct(request: PageRequest) -> Response:
     """Show the form that corrects a writer's details, or save it."""
     id, error = parse_id(request.path["id"]), None
-    with request.site.office.connect() as connection:
-        origin, form = _origin(connection, id), _form(request, connection)
+    origin, form = _origin(request.db, id), _form(request, request.db)
     try:
         if save_form(request, partial(_form, request), partial(_correct, request)):
             return request.redirect(origin)

@@ -104,16 +104,15 @@ LISTING = Letters(
 )
 
 
-def listing_for(connection: Connection, request: PageRequest) -> Letters:
-    identities = Identities(connection, request.site.auth.settings)
+def listing_for(request: PageRequest) -> Letters:
+    identities = Identities(request.db, request.site.auth.settings)
     return replace(LISTING, today=localtime(request.now).date(), identities=identities)
 
 
 class _Exporter(Exporter):
     def start(self, request: PageRequest) -> Response:
         """Start the export with a listing that knows today's date and can search for writers."""
-        with request.site.office.connect() as connection:
-            exporter = replace(self, listing=listing_for(connection, request))
+        exporter = replace(self, listing=listing_for(request))
         return Exporter.start(exporter, request)
 
     def _prepare(
@@ -133,24 +132,21 @@ EXPORTER = _Exporter("letters.exporting", "letters.book", LISTING, _EXPORTED, RE
 
 
 def list_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job])
-        listing = listing_for(connection, request)
-        page = ListPage(connection, request, listing, permitted(actor_of(request), READ, letters))
-        identities = Identities(connection, request.site.auth.settings)
-        listed = [Letter.from_mapping(row) for row in page.rows]
-        shown = identities.shown(letter.writer for letter in listed)
-        waiting = select(letters).where(
-            letters.c.state.in_(WITH_OFFICE), in_workspace(letters), listing.where(page.selection)
-        )
-        first = fetch_first(
-            connection, Letter, waiting.order_by(letters.c.due.nulls_last()).limit(1)
-        )
-        summaries = {letter.id: letter.summary for letter in identities.masked(listed)}
-        values: dict[str, Any] = {"writers": shown, "summaries": summaries, "jobs": jobs}
-        values["first"] = first
-        values["done"] = get_action_summary(connection, request, letters)
-        values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(connection, request)}
+    jobs = recent_jobs(request.db, request, [EXPORTER.job, IMPORTER.job])
+    listing = listing_for(request)
+    page = ListPage(request.db, request, listing, permitted(actor_of(request), READ, letters))
+    identities = Identities(request.db, request.site.auth.settings)
+    listed = [Letter.from_mapping(row) for row in page.rows]
+    shown = identities.shown(letter.writer for letter in listed)
+    waiting = select(letters).where(
+        letters.c.state.in_(WITH_OFFICE), in_workspace(letters), listing.where(page.selection)
+    )
+    first = fetch_first(request.db, Letter, waiting.order_by(letters.c.due.nulls_last()).limit(1))
+    summaries = {letter.id: letter.summary for letter in identities.masked(listed)}
+    values: dict[str, Any] = {"writers": shown, "summaries": summaries, "jobs": jobs}
+    values["first"] = first
+    values["done"] = get_action_summary(request.db, request, letters)
+    values |= {"importer": IMPORTER, "drafts": IMPORTER.waiting(request.db, request)}
     if request.query.get("show") == "figures":  # they read a whole year, so only on request
         flags = {flag: flag_condition(flag, request.today) for flag in COUNTED_FLAGS}
         values |= count_letters(request, flags)

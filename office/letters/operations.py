@@ -13,7 +13,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import Rule, stretch
 from office.kit.changes import Change
 from office.kit.database.records import fetch_one
@@ -136,7 +136,7 @@ def _resumed_limit(connection: Connection, letter: Letter, day: date) -> Values:
     assert letter.due_from is not None
     assert letter.due_days is not None
     assert letter.due_working is not None
-    deadlines, working = Deadlines(connection), letter.due_working
+    deadlines, working = load_deadlines(connection), letter.due_working
     stopped = stretch(clock_changed_on(connection, letter), day)[1:]
     days = letter.due_days + (sum(map(deadlines.works, stopped)) if working else len(stopped))
     due = deadlines.by(Rule("", days, working, ""), letter.due_from)

@@ -53,16 +53,15 @@ def review(request: PageRequest) -> Response:
         return export_log(request, "letters.looks", HEADINGS, _export_rows(request, query))
     if before := parse_id(request.query.get("before", "")):
         query = query.where(looks.c.id < before)
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query)
-        listed = [Look.from_row(row) for row in rows]
-        theirs = list_letters(connection, letters.c.writer.in_({look.writer for look in listed}))
-        granted = fetch_all(connection, Permit, select(permits).order_by(permits.c.at))
-        values = {
-            "unable": find_unable(connection, request.site, Action.WORK, request.today),
-            "letters": {letter.writer: letter for letter in theirs},
-            "permits": [row for row in granted if has_permit(connection, row.id, request.today)],
-        }
+    rows, paginator = paginate(request.db, request, query)
+    listed = [Look.from_row(row) for row in rows]
+    theirs = list_letters(request.db, letters.c.writer.in_({look.writer for look in listed}))
+    granted = fetch_all(request.db, Permit, select(permits).order_by(permits.c.at))
+    values = {
+        "unable": find_unable(request.db, request.site, Action.WORK, request.today),
+        "letters": {letter.writer: letter for letter in theirs},
+        "permits": [row for row in granted if has_permit(request.db, row.id, request.today)],
+    }
     people = {account.person: account for account in accounts.list_accounts(request.site.auth)}
     shown = {"looks": listed, "paginator": paginator, "narrowed": filters, "refusal": error}
     shown["names"] = {person: account.name for person, account in people.items()}
@@ -92,12 +91,11 @@ def _export_rows(request: PageRequest, query: Select[*tuple[Any, ...]]) -> list[
     language, names = request.user.language, accounts.names(request.site.auth)
     looked_at = letters.c.writer.in_(select(looks.c.writer))
     codes = defaultdict(list)
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, Look, query)
-        for writer, code in connection.execute(
-            select(letters.c.writer, letters.c.code).where(looked_at).order_by(letters.c.id)
-        ):
-            codes[writer].append(code)
+    rows = fetch_all(request.db, Look, query)
+    for writer, code in request.db.execute(
+        select(letters.c.writer, letters.c.code).where(looked_at).order_by(letters.c.id)
+    ):
+        codes[writer].append(code)
     exported = []
     for look in rows:
         without_letter = "letters.sender" if look.field == "submission" else "letters.visitor"

@@ -54,16 +54,14 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the paper whose step has the id `key`, if the user may read it."""
     id = parse_id(key)
     query = select(letters).join(steps).where(steps.c.id == id, steps.c.paper.is_not(None))
-    with request.site.office.connect() as connection:
-        letter = fetch_first(connection, Letter, query)
-        if letter is None or key != str(id) or not may(actor_of(request), READ, letter):
-            return None
-        return _draft(request, connection, letter, id)
+    letter = fetch_first(request.db, Letter, query)
+    if letter is None or key != str(id) or not may(actor_of(request), READ, letter):
+        return None
+    return _draft(request, letter, id)
 
 
 def _draft(
     request: PageRequest,
-    connection: Connection,
     letter: Letter,
     id: int,
     addressed: bool = False,
@@ -71,7 +69,7 @@ def _draft(
     """Return the draft of a step's paper, editable if the user handles letters."""
     settings, language = request.site.auth.settings, request.user.language
     draft = _read_only_draft(
-        request.site.office, connection, settings, language, letter, id, addressed
+        request.site.office, request.db, settings, language, letter, id, addressed
     )
     return replace(draft, may_edit=may(actor_of(request), KEEP, letter))
 
@@ -169,10 +167,9 @@ def _read_only_draft(
 
 def paper(request: PageRequest) -> Response:
     """Send a step's paper as a file. A protected writer is named only in their own copy."""
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, READ)
-        course = papers.load_course(connection, letter)
-        shown = Identities(connection, request.site.auth.settings).one(letter.writer)
+    letter = store.get_requested_letter(request.db, request, READ)
+    course = papers.load_course(request.db, letter)
+    shown = Identities(request.db, request.site.auth.settings).one(letter.writer)
     id = parse_id(request.path["step"])
     step = next((step for step in course if step.id == id and step.paper), None)
     if step is None or request.path["format"] not in ("pdf", "docx"):
@@ -194,13 +191,10 @@ def _send(
 ) -> Response:
     """Send a step's paper as PDF or DOCX, worded for the class that the letter had when issued."""
     assert step.paper is not None  # `paper` has checked it
-    with request.site.office.connect() as connection:
-        kind = (protected and _kind_when_issued(connection, letter.id, step.paper)) or letter.kind
-        draft = _draft(
-            request, connection, structs.replace(letter, kind=kind), step.id, writer is not None
-        )
-        subject = papers.subject_of(step.id)
-        official = build_paper(connection, subject, draft, request.site.council()).official
+    kind = (protected and _kind_when_issued(request.db, letter.id, step.paper)) or letter.kind
+    draft = _draft(request, structs.replace(letter, kind=kind), step.id, writer is not None)
+    subject = papers.subject_of(step.id)
+    official = build_paper(request.db, subject, draft, request.site.council()).official
     official = replace(
         _printed(letter.code, writer, protected, to_writer, official),
         signers=(Signer("signer", step.capacity.upper().replace(", ", "\n"), step.signer),),

@@ -102,8 +102,7 @@ def scans_of(
 
 def add(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
     """Attach the uploaded files to the letter or visit in the URL."""
-    with request.site.office.connect() as connection:
-        id = owner.load(connection, request, KEEP).id
+    id = owner.load(request.db, request, KEEP).id
     if not request.uploads or not all(entry.content for entry in request.uploads):
         raise UserError("files.empty")
     if not all(detect_type(BytesIO(entry.content)) for entry in request.uploads):
@@ -195,13 +194,12 @@ def enter(tx: Change, owner: ScanOwner, id: int, **facts: object) -> None:
 
 def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
     """Send a scan, or remove or restore it. A protected one is sent after a logged look."""
-    with request.site.office.connect() as connection:
-        matter = owner.load(connection, request, READ)
-        query = owner.files(matter.id).filter_by(id=parse_id(request.path["scan"]))
-        scan = require(actor_of(request), READ, fetch_first(connection, StoredScan, query))
-        identities = Identities(connection, request.site.auth.settings)
-        protected = identities.one(matter.writer).protected
-        number = connection.scalars(owner.files(matter.id)).all().index(scan.id) + 1
+    matter = owner.load(request.db, request, READ)
+    query = owner.files(matter.id).filter_by(id=parse_id(request.path["scan"]))
+    scan = require(actor_of(request), READ, fetch_first(request.db, StoredScan, query))
+    identities = Identities(request.db, request.site.auth.settings)
+    protected = identities.one(matter.writer).protected
+    number = request.db.scalars(owner.files(matter.id)).all().index(scan.id) + 1
     if "act" in request.form:
         require(actor_of(request), KEEP, matter)
         with change(request.site.office, request.acting_user, request.now) as tx:

@@ -24,8 +24,7 @@ from office.registers.books import paper_mark
 def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
     """Return the paragraphs that give a letter's lookup code and where to use it."""
     t, settings = partial(text, request.user.language), request.site.auth.settings
-    with request.site.office.connect() as connection:
-        code = current_code(connection, settings, letter)
+    code = current_code(request.db, settings, letter)
     return (
         Paragraph(t("letters.slip_code", code=code), Style.CENTRED),
         Paragraph(t("letters.slip_where", url=f"{settings.portal_url}/look-up")),
@@ -34,8 +33,7 @@ def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
 
 def page(request: PageRequest) -> Response:
     """Send the slip as a PDF."""
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, KEEP)
+    letter = store.get_requested_letter(request.db, request, KEEP)
     t = partial(text, request.user.language)
     paper = Official(
         kind=t("letters.slip_kind"),
@@ -52,8 +50,7 @@ def page(request: PageRequest) -> Response:
 
 def reissue(request: PageRequest) -> Response:
     """Replace a letter's lookup code with a new one, after the clerk has confirmed it."""
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, KEEP)
+    letter = store.get_requested_letter(request.db, request, KEEP)
     day = format_value(letter.received)
     return confirm_action(
         request,

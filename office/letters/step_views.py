@@ -49,14 +49,11 @@ def step(request: PageRequest) -> Response:
     """Show the form of the step that the URL names, or take that step."""
     if saved_id := save_form(request, partial(_form, request), partial(_take, request)):
         return request.redirect(f"{PATH}/{saved_id}?done={submission_key(request)}")
-    with request.site.office.connect() as connection:
-        letter = store.get_requested_letter(connection, request, KEEP)
-        form = _form(request, connection)
-        answer = (
-            _last_step(connection, letter.id, Act.ANSWER)
-            if letter.state == State.ANSWERED
-            else None
-        )
+    letter = store.get_requested_letter(request.db, request, KEEP)
+    form = _form(request, request.db)
+    answer = (
+        _last_step(request.db, letter.id, Act.ANSWER) if letter.state == State.ANSWERED else None
+    )
     if request.form:
         form.accepted()
     scrub_form(request, form, letter.writer, TYPED)

@@ -15,7 +15,7 @@ from sqlalchemy import ColumnElement, Connection, select
 from hub.catalogue import LANGUAGES, text
 from hub.settings import Settings
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import Due, Rule
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
@@ -139,7 +139,7 @@ def limit(connection: Connection, kind: str, state: str, start: date) -> Values:
     """Return the deadline columns of a letter that enters a state on the day `start`."""
     if (code := limit_of(kind, state)) is None:
         return dict.fromkeys(("due", "due_from", "due_days", "due_working")) | {"due_basis": ""}
-    due = Deadlines(connection).due(code, start)
+    due = load_deadlines(connection).due(code, start)
     rule = {"due_days": due.rule.days, "due_working": due.rule.working, "due_basis": due.rule.basis}
     return {"due": due.day, "due_from": start, **rule}
 

@@ -51,9 +51,8 @@ def _waiting_by_state(request: PageRequest) -> list[tuple[str, int, date]]:
     """
     if not may(actor_of(request), KEEP, None):
         return []
-    with request.site.office.connect() as connection:
-        rows = connection.execute(_by_state(request.today))
-        return [(state, count, due) for state, count, due in rows]
+    rows = request.db.execute(_by_state(request.today))
+    return [(state, count, due) for state, count, due in rows]
 
 
 def waiting(request: PageRequest) -> int:
@@ -94,8 +93,7 @@ def _without_summary(request: PageRequest) -> list[int]:
     """Return the ids of the sealed letters that still need a neutral summary."""
     if not may(actor_of(request), KEEP, None):
         return []
-    with request.site.office.connect() as connection:
-        return sorted(connection.scalars(_open_with(placeholder())))
+    return sorted(request.db.scalars(_open_with(placeholder())))
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
@@ -119,12 +117,11 @@ def by_writer(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
     The search index holds no names, so this compares keyed digests. Writers whose identity is
     secret are never found.
     """
-    with request.site.office.connect() as connection:
-        identities = Identities(connection, request.site.auth.settings)
-        condition = letters.c.writer.in_(identities.named(" ".join(query.words)))
-        result = select(letters).where(visible(request), condition).order_by(letters.c.id.desc())
-        found = fetch_all(connection, Letter, result.limit(MOST_FOUND))
-        shown = identities.shown(letter.writer for letter in found)
+    identities = Identities(request.db, request.site.auth.settings)
+    condition = letters.c.writer.in_(identities.named(" ".join(query.words)))
+    result = select(letters).where(visible(request), condition).order_by(letters.c.id.desc())
+    found = fetch_all(request.db, Letter, result.limit(MOST_FOUND))
+    shown = identities.shown(letter.writer for letter in found)
     names = {id: writer_view.writer.name for id, writer_view in shown.items() if writer_view.writer}
     hits = ((hit_of(letter), names.get(letter.writer)) for letter in found)
     titled = [structs.replace(hit, title=joined(hit.title, name)) for hit, name in hits]

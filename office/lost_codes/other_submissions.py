@@ -26,14 +26,13 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
     A denunciation is never listed and gets no list, since either would point at its sender.
     """
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        subject = subjects.load(connection, name)
-        if subject is None or _may_be_protected(connection, subject):
-            return None
-        sender = sender_of(connection, settings, subject.kind, subject.id).own
-        wanted = Contact(name=sender.name, phone=sender.phone, email=sender.email)
-        matches = search.by_sender(connection, settings, wanted) if wanted != Contact() else []
-        same = {name, *_submitted_as(connection, subject)}
+    subject = subjects.load(request.db, name)
+    if subject is None or _may_be_protected(request.db, subject):
+        return None
+    sender = sender_of(request.db, settings, subject.kind, subject.id).own
+    wanted = Contact(name=sender.name, phone=sender.phone, email=sender.email)
+    matches = search.by_sender(request.db, settings, wanted) if wanted != Contact() else []
+    same = {name, *_submitted_as(request.db, subject)}
     others = (match for match in matches if match.subject.name not in same)
     return [match for match in others if not match.protected_writer] or None
 

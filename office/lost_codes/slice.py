@@ -31,13 +31,12 @@ def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
     The subject is a key such as `submission:12`. A `case:` has those of all its reporters.
     """
     parsed = Subject.parse(subject)
-    with request.site.office.connect() as connection:
-        wanted = [subject]
-        if parsed.kind == "case":
-            ids = connection.scalars(select(reporters.c.id).filter_by(feedback=parsed.id))
-            wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
-        query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
-        rows = connection.execute(query).all()
+    wanted = [subject]
+    if parsed.kind == "case":
+        ids = request.db.scalars(select(reporters.c.id).filter_by(feedback=parsed.id))
+        wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
+    query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
+    rows = request.db.execute(query).all()
     if not rows:
         return None
     names = accounts.names(request.site.auth)

@@ -35,10 +35,9 @@ def page(request: PageRequest) -> Response:
             issued = _reissue(request, matches) if "subject" in request.form else None
     except UserError as refusal:
         error = refusal
-    with request.site.office.connect() as connection:
-        permitted = has_permit(connection, request.session.person)
-        latest = select(reissues).order_by(reissues.c.id.desc()).limit(LOG_ROWS)
-        log = connection.execute(latest).all()
+    permitted = has_permit(request.db, request.session.person)
+    latest = select(reissues).order_by(reissues.c.id.desc()).limit(LOG_ROWS)
+    log = request.db.execute(latest).all()
     return render(
         request,
         "lost_codes/page.html",
@@ -64,10 +63,9 @@ def _search(request: PageRequest) -> list[Match]:
     wanted = Contact(**{name: request.form.get(name, "").strip() for name in FIELDS})
     if wanted == Contact():
         raise UserError("lost_codes.type_something")
-    with request.site.office.connect() as connection:
-        matches = search.by_sender(connection, settings, wanted)
-        if not (request.form.get("protected") and has_permit(connection, request.session.person)):
-            matches = [match for match in matches if not match.protected_writer]
+    matches = search.by_sender(request.db, settings, wanted)
+    if not (request.form.get("protected") and has_permit(request.db, request.session.person)):
+        matches = [match for match in matches if not match.protected_writer]
     with change(request.site.office, request.acting_user, request.now) as tx:
         for match in matches:
             operations.log_look(tx, settings, match)
@@ -89,8 +87,7 @@ def _reissue(request: PageRequest, matches: list[Match]) -> dict[str, str]:
         return count_reissues(tx.connection, subject.name)
 
     count = run_idempotent(request, work)
-    with request.site.office.connect() as connection:
-        if count != count_reissues(connection, subject.name):
-            raise UserError("lost_codes.replaced_again")
-        code = operations.code_or_link(connection, settings, subject)
+    if count != count_reissues(request.db, subject.name):
+        raise UserError("lost_codes.replaced_again")
+    code = operations.code_or_link(request.db, settings, subject)
     return {"code": code, "qr": qr_data_uri(code) if subject.kind == REPORTER else ""}

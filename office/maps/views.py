@@ -20,19 +20,16 @@ UPLOAD = f"{PATH}/files"
 
 def index(request: PageRequest) -> Response:
     unfinished, jobs = pending_uploads(request, UPLOAD)
-    with request.site.office.connect() as connection:
-        drawn = set(connection.scalars(select(outlines.c.commune)))
-        present = (
-            commune
-            for commune in gazetteer(connection).by_id.values()
-            if commune.exists(request.today)
-        )
-        values = {
-            "tiles": source_of(connection, TILES),
-            "outlines": source_of(connection, OUTLINES),
-            "sketch": sketch_of(connection),
-            "lacking": [commune.title for commune in present if commune.id not in drawn],
-        }
+    drawn = set(request.db.scalars(select(outlines.c.commune)))
+    present = (
+        commune for commune in gazetteer(request.db).by_id.values() if commune.exists(request.today)
+    )
+    values = {
+        "tiles": source_of(request.db, TILES),
+        "outlines": source_of(request.db, OUTLINES),
+        "sketch": sketch_of(request.db),
+        "lacking": [commune.title for commune in present if commune.id not in drawn],
+    }
     return render(request, "maps/front.html", 200, unfinished=unfinished, jobs=jobs, **values)
 
 

@@ -29,8 +29,7 @@ def may_organize(request: PageRequest, body: Body) -> bool:
 
 def organized_bodies(request: PageRequest) -> dict[str, Body]:
     """Return the bodies for which the user may call a meeting today, by key."""
-    with request.site.office.connect() as connection:
-        bodies = list_bodies(connection, request.today)
+    bodies = list_bodies(request.db, request.today)
     return {key: body for key, body in bodies.items() if may_organize(request, body)}
 
 

@@ -70,8 +70,7 @@ def _delegates(request: PageRequest) -> list[Delegate]:
         return roster_of(get_session(request).meeting)
     if number := parse_id(request.query.get("session", "")):
         return roster_of(get_session_by_number(request, number).meeting)
-    with request.site.office.connect() as connection:
-        return roster_of(council_on(connection, request.site, request.today))
+    return roster_of(council_on(request.db, request.site, request.today))
 
 
 def _changed(form: Mapping[str, str], roster: Sequence[Delegate]) -> dict[str, str]:
@@ -105,8 +104,7 @@ def _page(
     unmatched: list[str],
 ) -> Response:
     """Render the list. `wrong` maps a delegate to the rejected text and its error."""
-    with request.site.office.connect() as connection:
-        known = addresses(connection)
+    known = addresses(request.db)
     count = len(wrong) + len(unmatched)
     return render(
         request,

@@ -18,8 +18,7 @@ from office.my_work.own_pages import page_of_matter
 
 def index(request: PageRequest) -> Response:
     """List the user's notices."""
-    with request.site.office.connect() as connection:
-        rows = list_notices(connection, request.session.person)
+    rows = list_notices(request.db, request.session.person)
     summaries = [notices.summarize(request, row) for row in rows]
     return render(request, "my_work/notices.html", notices=summaries, home=OWN_PATH)
 
@@ -54,8 +53,7 @@ def detail(request: PageRequest) -> Response:
 def settings(request: PageRequest) -> Response:
     """Show and save which topics are mailed. The address cannot be changed with only a PIN."""
     language = request.user.language
-    with request.site.office.connect() as connection:
-        box = get_mailbox(connection, request.session.person)
+    box = get_mailbox(request.db, request.session.person)
     if request.form and box:
         muted = notices.muted_topics(request, box.muted)
         with change(request.site.office, request.acting_user, request.now) as tx:

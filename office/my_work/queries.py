@@ -74,26 +74,26 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
     return sorted([*sessions.values(), *others[:EVENTS_SHOWN]], key=lambda entry: entry.starts)
 
 
-def files_to_appraise(connection: Connection, request: PageRequest) -> list[VersionDetails]:
+def files_to_appraise(request: PageRequest) -> list[VersionDetails]:
     """Return the unissued documents that the user's committee reviews, in their newest versions."""
     timing = request.site.sessions.schedule().timing
     ahead = [number for number in timing if timing[number] is not Timing.CLOSED]
     query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))
-    newest = _newest_versions(connection, query)
+    newest = _newest_versions(request.db, query)
     return [row for row in newest if row.issued_at is None]
 
 
-def meetings_with_papers(connection: Connection, request: PageRequest) -> dict[int, str]:
+def meetings_with_papers(request: PageRequest) -> dict[int, str]:
     """Name the coming meetings in which the user has a paper to read or a draft to appraise."""
     ahead = _coming_meetings(request)
     query = select(documents.c.session).select_from(SHELF).distinct()
     issued = readable(reader_of(request)) & documents.c.session.in_(ahead)
-    filled = set(connection.scalars(query.where(issued)))
+    filled = set(request.db.scalars(query.where(issued)))
     schedule = request.site.sessions.schedule()
     return {
         number: schedule.names[number]
         for number in ahead
-        if number in filled or (number in schedule.private and appraised_items(connection, number))
+        if number in filled or (number in schedule.private and appraised_items(request.db, number))
     }
 
 
@@ -107,15 +107,15 @@ def _coming_meetings(request: PageRequest) -> list[int]:
     ]
 
 
-def unread_documents(connection: Connection, request: PageRequest) -> list[UnreadDocument]:
+def unread_documents(request: PageRequest) -> list[UnreadDocument]:
     """Return the coming meetings' documents whose newest version is unread, revised ones first."""
     schedule, ahead = request.site.sessions.schedule(), _coming_meetings(request)
     issued = select_versions(readable(reader_of(request)) & documents.c.session.in_(ahead))
-    newest = _newest_versions(connection, issued)
+    newest = _newest_versions(request.db, issued)
     of_user = select(openings.c.version).filter_by(person=request.session.person)
-    opened = set(connection.scalars(of_user))
+    opened = set(request.db.scalars(of_user))
     rows = [row for row in newest if row.id not in opened]
-    changes = changes_of(connection, [row.id for row in rows])
+    changes = changes_of(request.db, [row.id for row in rows])
     unread = (
         UnreadDocument(
             version=row,

@@ -50,9 +50,8 @@ def own_questions(request: PageRequest) -> tuple[list[OwnQuestion], list[str]]:
         except UserError:
             unavailable.append(schedule.names[number])
             continue
-        with request.site.office.connect() as connection:
-            asked = _asked_by(connection, number, meeting, request.session.person)
-            questions += (question._replace(session=schedule.names[number]) for question in asked)
+        asked = _asked_by(request.db, number, meeting, request.session.person)
+        questions += (question._replace(session=schedule.names[number]) for question in asked)
     return questions, unavailable
 
 

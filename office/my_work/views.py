@@ -26,18 +26,17 @@ def index(request: PageRequest) -> Response:
     may_open = partial(may_see, request.site, request.user)
     questions, unavailable = own_questions(request)
     may_ask = may_open(f"{OWN_PATH}/new")
-    with request.site.office.connect() as connection:
-        written = asked_by(connection, request) if may_ask else []
-        documents = queries.unread_documents(connection, request)
-        with_papers = queries.meetings_with_papers(connection, request)
-        to_appraise = queries.files_to_appraise(connection, request)
-        counts = constituency_counts(connection, request) if may_open(VOTERS) else None
-        opinions = (
-            sent_to(connection, request.session.person, request.today)
-            if may_open("/my/opinions/{form}")
-            else []
-        )
-        decides = Access(connection, request).takes_part()
+    written = asked_by(request) if may_ask else []
+    documents = queries.unread_documents(request)
+    with_papers = queries.meetings_with_papers(request)
+    to_appraise = queries.files_to_appraise(request)
+    counts = constituency_counts(request) if may_open(VOTERS) else None
+    opinions = (
+        sent_to(request.db, request.session.person, request.today)
+        if may_open("/my/opinions/{form}")
+        else []
+    )
+    decides = Access(request.db, request).takes_part()
     return render(
         request,
         "my_work/home.html",

@@ -92,8 +92,7 @@ def edit(request: PageRequest) -> Response:
 
     if save_form(request, build, save):
         return request.redirect(f"{PATH}/{id}")
-    with request.site.office.connect() as connection:
-        form, draft = build(connection), get_draft(connection, id)
+    form, draft = build(request.db), get_draft(request.db, id)
     action = f"{PATH}/{id}/edit"
     return render_form(request, form, "news/edit.html", action=action, kind=draft.kind, draft=draft)
 
@@ -124,8 +123,7 @@ def add_photo(request: PageRequest) -> Response:
 def photo(request: PageRequest) -> Response:
     """Send an uploaded photo. No other stored file is served here."""
     file = request.path["file"].replace("\0", "")
-    with request.site.office.connect() as connection:
-        or_404(read_photos(connection, {file: ""}).get(file))
+    or_404(read_photos(request.db, {file: ""}).get(file))
     return send_file(request, file, "photo.jpg", inline=True)
 
 

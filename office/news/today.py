@@ -24,13 +24,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not request.user.may(APPROVERS):
         return
     language, groups = request.user.language, defaultdict(list)
-    with request.site.office.connect() as connection:
-        for draft in connection.execute(_OPEN):
-            is_own = draft.editor == request.session.person
-            if draft.state == State.REVIEW:
-                groups["waiting" if is_own else "review"].append(draft)
-            elif request.user.may(EDITORS) and (is_own or draft.state != State.RETURNED):
-                groups[draft.state].append(draft)
+    for draft in request.db.execute(_OPEN):
+        is_own = draft.editor == request.session.person
+        if draft.state == State.REVIEW:
+            groups["waiting" if is_own else "review"].append(draft)
+        elif request.user.may(EDITORS) and (is_own or draft.state != State.RETURNED):
+            groups[draft.state].append(draft)
     for name, group in groups.items():
         yield Todo(
             title=text(language, f"news.todo_{name}", count=len(group)),

@@ -47,9 +47,8 @@ LONGEST_REMARK = 1000
 def index(request: PageRequest) -> Response:
     """List the articles or standing pages with their publication status, filtered by title."""
     kind, query = PAGES if request.query.get("kind") == PAGES else NEWS, request.query.get("q", "")
-    with request.site.office.connect() as connection:
-        listed = list_drafts(connection, kind)
-        statuses = publication_statuses(connection, kind, map(offer_of, listed), request.now)
+    listed = list_drafts(request.db, kind)
+    statuses = publication_statuses(request.db, kind, map(offer_of, listed), request.now)
     by_key, wanted = {status.offer.key: status for status in statuses}, normalize_text(query)
     found = [draft for draft in listed if not wanted or wanted in normalize_text(draft.title)]
     paginator = Paginator(request, len(found))
@@ -81,12 +80,11 @@ def start_ready_page(request: PageRequest) -> Response:
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a working copy as the portal would, with the step that this user can take next."""
-    with request.site.office.connect() as connection:
-        draft = get_draft(connection, parse_id(request.path["id"]))
-        article = article_of(connection, draft)
-        kind = Kind(draft.kind, "news.title", lambda _: ())
-        context = about(connection, request, kind, offer_of(draft, article.path))
-        step = _next_step(connection, request, draft, works_alone(request))
+    draft = get_draft(request.db, parse_id(request.path["id"]))
+    article = article_of(request.db, draft)
+    kind = Kind(draft.kind, "news.title", lambda _: ())
+    context = about(request, kind, offer_of(draft, article.path))
+    step = _next_step(request.db, request, draft, works_alone(request))
     photos = {photo.file: photo for photo in article.photos}
     context |= {
         "address": f"{PATH}/{draft.id}",

@@ -13,7 +13,7 @@ from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import first_day
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.roles import ORGANIZERS
 from office.kit.today import Todo
 from office.next_session.rules import is_of_term, number_of
@@ -26,7 +26,7 @@ def first_session_due(connection: Connection, term: Term) -> date | None:
     """Return the last day for a term's first session, or None without an election day."""
     if term.election_day is None:
         return None
-    return Deadlines(connection).due("first_session", term.election_day).day
+    return load_deadlines(connection).due("first_session", term.election_day).day
 
 
 def outgoing_chair(connection: Connection, roster: Roster) -> Delegate | None:
@@ -69,9 +69,8 @@ def _presidium_todos(request: PageRequest) -> Iterator[Todo]:
 
 def _first_session_todos(request: PageRequest) -> Iterator[Todo]:
     """Remind the office until the newest term has a session that is held, or planned in time."""
-    with request.site.office.connect() as connection:
-        term = next(iter(list_terms(connection)), None)
-        due = first_session_due(connection, term) if term else None
+    term = next(iter(list_terms(request.db)), None)
+    due = first_session_due(request.db, term) if term else None
     if term is None or due is None:
         return
     schedule = request.site.sessions.schedule()

@@ -66,17 +66,16 @@ def propose(request: PageRequest, day: date | None) -> Proposal:
     Without a day, it is for today or the latest planned session's day, moved into a term.
     """
     outlines = _council_outlines(request)
-    with request.site.office.connect() as connection:
-        if day is None:
-            day = date.fromisoformat(max([str(request.today), *map(first_day, outlines.values())]))
-            term = nearest_term(connection, day)
-            day = term.nearest(day) if term else day
-        names = known_names(connection, accounts.names(request.site.auth))
-        roster = roster_on(connection, day, names)
-        later_terms = list_terms(connection)[:-1]
-        last_signer = load_details(connection, 0)["signer"]
-        outgoing = outgoing_chair(connection, roster) if roster else None
-        latest_day = first_session_due(connection, roster.term) if roster else None
+    if day is None:
+        day = date.fromisoformat(max([str(request.today), *map(first_day, outlines.values())]))
+        term = nearest_term(request.db, day)
+        day = term.nearest(day) if term else day
+    names = known_names(request.db, accounts.names(request.site.auth))
+    roster = roster_on(request.db, day, names)
+    later_terms = list_terms(request.db)[:-1]
+    last_signer = load_details(request.db, 0)["signer"]
+    outgoing = outgoing_chair(request.db, roster) if roster else None
+    latest_day = first_session_due(request.db, roster.term) if roster else None
     sessions = [outline.session for outline in outlines.values()]
     term_began = str(roster.term.first_day) if roster and roster.term in later_terms else ""
     is_first = roster is not None and not used_numbers(sessions, roster.term.label, term_began)

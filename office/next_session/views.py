@@ -81,8 +81,7 @@ def _form(request: PageRequest, sent: dict[str, str] | None, proposal: Proposal)
     """Return the form. For a term's first session, it proposes the usual programme."""
     programme = ""
     if proposal.roster and proposal.is_first and not proposal.is_mid_term:
-        with request.site.office.connect() as connection:
-            programme = first_programme(connection, current_profile(), proposal.roster.day)
+        programme = first_programme(request.db, current_profile(), proposal.roster.day)
     return NextSessionForm(request.user.language, sent, proposal, programme)
 
 

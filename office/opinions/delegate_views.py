@@ -23,9 +23,8 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
     Only those who lead the council see who answered what, once the result is submitted to them.
     """
     person = request.session.person
-    with request.site.office.connect() as connection:
-        inquiry = _get_user_inquiry(connection, request)
-        given = queries.answers_to(connection, inquiry)
+    inquiry = _get_user_inquiry(request.db, request)
+    given = queries.answers_to(request.db, inquiry)
     mine, reader = given.get(person), inquiry.delegate(person)
     with_names = bool(inquiry.submitted_at and reader and reader.leads)
     result = result_of(inquiry, given) if with_names or inquiry.shared_at else None

@@ -15,7 +15,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
 from office.convening.queries import load_notice_settings
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.profile import module_on
 from office.kit.jobs import Job, JobKind
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
@@ -49,7 +49,7 @@ def remind_when_due(job: Job) -> None:
         if not module_on("opinions"):
             return
         today, running = localtime(job.now).date(), forms.c.deadline > job.now
-        works = Deadlines(connection).works
+        works = load_deadlines(connection).works
         for inquiry in queries.inquiries(connection, today, queries.SENT, running):
             sent = localtime(inquiry.sent_at or 0).date()
             last = mailing(inquiry).last_day(connection) or sent

@@ -7,7 +7,7 @@ leaders, or to share with all who were asked.
 from collections.abc import Iterator
 from functools import partial
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -20,18 +20,17 @@ from office.opinions.views import PATH
 
 
 def today(request: PageRequest) -> list[Todo]:
-    with request.site.office.connect() as connection:
-        to_answer = _to_answer(connection, request) if request.user.roles & DELEGATES else ()
-        to_pass_on = _to_pass_on(connection, request) if request.user.roles & ORGANIZERS else ()
-        return [*to_answer, *to_pass_on]
+    to_answer = _to_answer(request) if request.user.roles & DELEGATES else ()
+    to_pass_on = _to_pass_on(request) if request.user.roles & ORGANIZERS else ()
+    return [*to_answer, *to_pass_on]
 
 
-def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _to_answer(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each open form that the user has yet to answer."""
     t, person = partial(text, request.user.language), request.session.person
-    answered = queries.answered_by(connection, person)
+    answered = queries.answered_by(request.db, person)
     for inquiry in queries.inquiries(
-        connection, request.today, queries.SENT, forms.c.deadline > request.now
+        request.db, request.today, queries.SENT, forms.c.deadline > request.now
     ):
         if inquiry.id not in answered and inquiry.delegate(person):
             then = localtime(inquiry.deadline)
@@ -42,12 +41,12 @@ def _to_answer(connection: Connection, request: PageRequest) -> Iterator[Todo]:
             )
 
 
-def _to_pass_on(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _to_pass_on(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each sent form whose result is neither submitted nor shared."""
     t = partial(text, request.user.language)
     not_passed_on = forms.c.submitted_at.is_(None), forms.c.shared_at.is_(None)
     query = select(*forms.c["id", "question", "deadline"]).where(queries.SENT, *not_passed_on)
-    for row in connection.execute(query):
+    for row in request.db.execute(query):
         running = row.deadline > request.now
         yield Todo(
             title=t("opinions.todo_running" if running else "opinions.todo_submit"),

@@ -46,8 +46,7 @@ def new(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     """Show the form that changes a draft."""
-    with request.site.office.connect() as connection:
-        inquiry = _get_inquiry(connection, request)
+    inquiry = _get_inquiry(request.db, request)
     inquiry.require(Stage.DRAFT, request.now)
     return page(request, "form", form=InquiryForm(request.user.language, None, as_typed(inquiry)))
 
@@ -67,16 +66,15 @@ def save(request: PageRequest) -> Response:
 def detail(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a draft as delegates will see it, and a form that went out with its answers."""
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        inquiry = _get_inquiry(connection, request)
-        result = result_of(inquiry, queries.answers_to(connection, inquiry))
-        letters, today = mail.mailing(inquiry), localtime(request.now).date()
-        roster = inquiry.roster or roster_of(council_on(connection, request.site, request.today))
-        values: dict[str, object] = {
-            "delivery": letters.delivery(connection, settings, mail.REQUEST, roster),
-            "reminder": letters.delivery(connection, settings, reminder_of(today), result.silent),
-            "reminded": letters.reminders(connection),
-        }
+    inquiry = _get_inquiry(request.db, request)
+    result = result_of(inquiry, queries.answers_to(request.db, inquiry))
+    letters, today = mail.mailing(inquiry), localtime(request.now).date()
+    roster = inquiry.roster or roster_of(council_on(request.db, request.site, request.today))
+    values: dict[str, object] = {
+        "delivery": letters.delivery(request.db, settings, mail.REQUEST, roster),
+        "reminder": letters.delivery(request.db, settings, reminder_of(today), result.silent),
+        "reminded": letters.reminders(request.db),
+    }
     template = "preview" if inquiry.sent_at is None or "form" in request.query else "result"
     values |= {"inquiry": inquiry, "result": result, "roster": roster, "refusal": error}
     return page(request, template, passed=inquiry.deadline <= request.now, **values)
@@ -100,9 +98,8 @@ def act(request: PageRequest) -> Response:
 
 def as_file(request: PageRequest) -> Response:
     """Send a closed form's result as a DOCX."""
-    with request.site.office.connect() as connection:
-        inquiry = _get_inquiry(connection, request)
-        result = result_of(inquiry, queries.answers_to(connection, inquiry))
+    inquiry = _get_inquiry(request.db, request)
+    result = result_of(inquiry, queries.answers_to(request.db, inquiry))
     inquiry.require(Stage.LOCKED, request.now)
     sheet = result_sheet(
         inquiry, result, request.site.council_session(), request.user.language, request.now

@@ -27,12 +27,11 @@ _text = partial(text, LANGUAGES[0])  # it is filed with the register, whoever pr
 
 def download_record(request: PageRequest) -> Response:
     """Respond with the record as a PDF, or with 404 if the paper's number was never annulled."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
-        sent_to = [
-            recipient.name for recipient in recipients_of(connection, paper.id) if recipient.sent_on
-        ]
-        revisions = history(connection, outgoing, paper.id)
+    paper = get_paper(request.db, request)
+    sent_to = [
+        recipient.name for recipient in recipients_of(request.db, paper.id) if recipient.sent_on
+    ]
+    revisions = history(request.db, outgoing, paper.id)
     annulment = next(
         (
             revision
@@ -73,8 +72,7 @@ def _compose_record(
         else _text("outgoing.record_unsent"),
         _text("outgoing.record_end", number=paper.notation, year=paper.year),
     )
-    with request.site.office.connect() as connection:
-        issuer = get_issuer(connection, body_of(paper.series), request.site.council())
+    issuer = get_issuer(request.db, body_of(paper.series), request.site.council())
     head = Signer("head", _text("outgoing.record_head"), "")
     return Official(
         kind=_text("outgoing.type_minutes").upper(),

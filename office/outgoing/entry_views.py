@@ -67,16 +67,15 @@ def _render(
 ) -> Response:
     """Show a paper's form. `heading` and `what` are the keys of its title and its explanation."""
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        return render_form(
-            request,
-            build_form(connection),
-            "registers/form.html",
-            heading=t(heading),
-            what=t(what),
-            act=t("parts.save"),
-            origin=request.user.path.rpartition("/")[0],
-        )
+    return render_form(
+        request,
+        build_form(request.db),
+        "registers/form.html",
+        heading=t(heading),
+        what=t(what),
+        act=t("parts.save"),
+        origin=request.user.path.rpartition("/")[0],
+    )
 
 
 def _build_form(

@@ -153,11 +153,10 @@ def download(request: PageRequest) -> Response:
     """Respond with a paper that was delivered to this user, unless it was annulled since."""
     id = parse_id(request.path["id"])
     conditions = outgoing.c.state == State.ISSUED, known(request)
-    with request.site.office.connect() as connection:
-        was_notified = has_notice(connection, request.session.person, OWN_PAPER.format(id=id))
-        paper = find_paper(connection, id, *conditions)
-        if not (was_notified and paper and may_send_automatically(connection, id)):
-            raise NotFound
+    was_notified = has_notice(request.db, request.session.person, OWN_PAPER.format(id=id))
+    paper = find_paper(request.db, id, *conditions)
+    if not (was_notified and paper and may_send_automatically(request.db, id)):
+        raise NotFound
     assert paper.pdf, "may_follow requires a PDF"
     return send_outbound(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
 

@@ -45,8 +45,7 @@ def needing_ink(request: PageRequest, papers: Iterable[OutgoingPaper]) -> set[in
     if not signing:
         return set()
     query = select(signers).where(signers.c.outgoing.in_(signing), signers.c.signed_at.is_(None))
-    with request.site.office.connect() as connection:
-        last_first = fetch_all(connection, PaperSigner, query.order_by(signers.c.id.desc()))
+    last_first = fetch_all(request.db, PaperSigner, query.order_by(signers.c.id.desc()))
     next_signers = {signer.outgoing: signer.person for signer in last_first}
     ids = {id for id, person in next_signers.items() if not person}
     if any(request.site.auth.settings.signing_roots_dir.glob("*")):

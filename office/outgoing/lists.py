@@ -151,21 +151,18 @@ def _context(
     A paper that matches `withheld` shows only its number, and no search for words finds it.
     """
     visible = which & ~withheld if listed.selection(request.query).words else which
-    with request.site.office.connect() as connection:
-        values = page_of(
-            connection, request, _with_issuers(connection, request, listed), visible, [PRINTER.job]
-        )
-        papers = [OutgoingPaper.from_mapping(row) for row in values["list"].rows]
-        among = outgoing.c.id.in_([paper.id for paper in papers])
-        withheld_ids = set(connection.scalars(select(outgoing.c.id).where(among, withheld)))
-        values["lines"] = lines_of(connection, papers, withheld_ids, request.user.language)
-        values |= _next_step_values(connection, request, ~withheld)
+    values = page_of(request, _with_issuers(request, listed), visible, [PRINTER.job])
+    papers = [OutgoingPaper.from_mapping(row) for row in values["list"].rows]
+    among = outgoing.c.id.in_([paper.id for paper in papers])
+    withheld_ids = set(request.db.scalars(select(outgoing.c.id).where(among, withheld)))
+    values["lines"] = lines_of(request.db, papers, withheld_ids, request.user.language)
+    values |= _next_step_values(request, ~withheld)
     return values
 
 
-def _with_issuers(connection: Connection, request: PageRequest, listed: Book) -> Book:
+def _with_issuers(request: PageRequest, listed: Book) -> Book:
     """Return the list with the names of all issuing bodies in its filter."""
-    named = replace(ISSUER, titles=issuer_names(connection, request.user.language, date.min))
+    named = replace(ISSUER, titles=issuer_names(request.db, request.user.language, date.min))
     return replace(
         listed, filters=tuple(named if column is ISSUER else column for column in listed.filters)
     )
@@ -173,8 +170,7 @@ def _with_issuers(connection: Connection, request: PageRequest, listed: Book) ->
 
 def print_book(request: PageRequest) -> Response:
     """Start the job that prints a year of the register."""
-    with request.site.office.connect() as connection:
-        listing = _with_issuers(connection, request, BOOK)
+    listing = _with_issuers(request, BOOK)
     return replace(PRINTER, listing=listing).start(request)
 
 
@@ -187,9 +183,7 @@ class _ReadyCount(Record, frozen=True):
     first_id: int
 
 
-def _next_step_values(
-    connection: Connection, request: PageRequest, visible: ColumnElement[bool]
-) -> dict[str, Any]:
+def _next_step_values(request: PageRequest, visible: ColumnElement[bool]) -> dict[str, Any]:
     """Return the template values that say how many papers wait for a number, and which is next.
 
     Signed papers come first. Entered ones are offered only when none of those waits.
@@ -199,16 +193,16 @@ def _next_step_values(
         state, series, func.count().label("papers"), func.min(outgoing.c.id).label("first_id")
     )
     query = query.where(visible, state.in_((State.SIGNED, State.ENTERED))).group_by(state, series)
-    groups = fetch_all(connection, _ReadyCount, query)
+    groups = fetch_all(request.db, _ReadyCount, query)
     signed = [group for group in groups if group.state == State.SIGNED]
     offered = signed or groups
     named = sorted({group.series for group in offered}) or [NORMATIVE, RESOLUTION]
-    doubts = (clock_doubt(connection, key, today) for key in named)
+    doubts = (clock_doubt(request.db, key, today) for key in named)
     return {
         "signed": bool(signed),
         "ready": sum(group.papers for group in offered),
         "entered": sum(group.papers for group in groups if group not in offered),
         "first": min((group.first_id for group in groups), default=0),
-        "numbers": [next_number(connection, key, today).notation for key in named[:NAMED_SERIES]],
+        "numbers": [next_number(request.db, key, today).notation for key in named[:NAMED_SERIES]],
         "doubt": next(filter(None, doubts), None),
     }

@@ -102,23 +102,20 @@ def numbers(request: PageRequest) -> Response:
 
     if save_form(request, read, save):
         return request.redirect(f"{NUMBERS}?saved")
-    with request.site.office.connect() as connection:
-        begun = numbered.union(select(starts.c.series).filter_by(year=today.year))
-        series_keys = sorted(
-            connection.scalars(begun), key=lambda series: (body_of(series), series)
+    begun = numbered.union(select(starts.c.series).filter_by(year=today.year))
+    series_keys = sorted(request.db.scalars(begun), key=lambda series: (body_of(series), series))
+    units = issuing_units(request.db)
+    rows = [
+        (
+            name_among(units, body_of(free.series), request.user.language),
+            type_of(free.series),
+            free.notation,
         )
-        units = issuing_units(connection)
-        rows = [
-            (
-                name_among(units, body_of(free.series), request.user.language),
-                type_of(free.series),
-                free.notation,
-            )
-            for free in next_numbers(connection, series_keys, today)
-        ]
-        values = {"rows": rows, "codes": codes_of(connection), "year": today.year}
-        values["saved"] = "saved" in request.query
-        return render_form(request, read(connection), "outgoing/numbers.html", **values)
+        for free in next_numbers(request.db, series_keys, today)
+    ]
+    values = {"rows": rows, "codes": codes_of(request.db), "year": today.year}
+    values["saved"] = "saved" in request.query
+    return render_form(request, read(request.db), "outgoing/numbers.html", **values)
 
 
 def body_codes(request: PageRequest) -> Response:
@@ -132,15 +129,14 @@ def body_codes(request: PageRequest) -> Response:
         return request.redirect(NUMBERS)
     t = partial(text, request.user.language)
     words = {"heading": t("outgoing.codes"), "what": t("outgoing.codes_how")}
-    with request.site.office.connect() as connection:
-        return render_form(
-            request,
-            read(connection),
-            "registers/form.html",
-            origin=NUMBERS,
-            act=t("parts.save"),
-            **words,
-        )
+    return render_form(
+        request,
+        read(request.db),
+        "registers/form.html",
+        origin=NUMBERS,
+        act=t("parts.save"),
+        **words,
+    )
 
 
 def _save_codes(tx: Change, form: CodesForm) -> int:

@@ -64,16 +64,14 @@ def run_step(request: PageRequest) -> None:
     If it is refused for one of them, none changes.
     """
     step = or_404(STEPS.get(request.path["step"]))
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
-        waiting = {each.id: each for each in at_same_step(connection, request, paper)}
+    paper = get_paper(request.db, request)
+    waiting = {each.id: each for each in at_same_step(request, paper)}
     others = set(map(parse_id, request.form.get("others", "").split(","))) - {0}
     if step is _number:
         for paper_id in (paper.id, *others & waiting.keys()):
             operations.check_signing(request.site.office, request.site.auth.settings, paper_id)
     elif step is _issue_with_scan:
-        with request.site.office.connect() as connection:
-            chosen = list_papers(connection, outgoing.c.id.in_(others & waiting.keys()))
+        chosen = list_papers(request.db, outgoing.c.id.in_(others & waiting.keys()))
         for each in (paper, *chosen):
             operations.check_issuing(request.site.office, request.site.auth.settings, each)
 
@@ -198,8 +196,7 @@ def _erase(tx: Change, paper: int, **blank: object) -> None:
 
 def _get_paper(request: PageRequest, *, entered: bool = False) -> tuple[OutgoingPaper, str]:
     """Return the path's paper and its label. With `entered`, a submitted paper is not found."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
+    paper = get_paper(request.db, request)
     if entered and not is_entered(paper):
         raise NotFound
     return paper, f"{paper.notation} {heading_of(paper.series, paper.title)}".strip()

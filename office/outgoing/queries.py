@@ -115,9 +115,7 @@ def get_paper(connection: Connection, request: PageRequest) -> OutgoingPaper:
     return or_404(find_paper(connection, parse_id(request.path["id"]), ~hidden(request)))
 
 
-def at_same_step(
-    connection: Connection, request: PageRequest, paper: OutgoingPaper
-) -> Sequence[Row[Any]]:
+def at_same_step(request: PageRequest, paper: OutgoingPaper) -> Sequence[Row[Any]]:
     """Return the meeting's other papers that the clerk can handle together with this one.
 
     If this paper waits for signatures, they are the others that do too. If it is numbered or
@@ -129,7 +127,7 @@ def at_same_step(
     state = State.SIGNING if paper.state == State.SIGNING else State.NUMBERED
     query = select(outgoing).filter_by(session=paper.session, state=state)
     query = query.where(outgoing.c.id != paper.id, ~hidden(request))
-    return connection.execute(query.order_by(outgoing.c.id)).all()
+    return request.db.execute(query.order_by(outgoing.c.id)).all()
 
 
 def is_entered(paper: OutgoingPaper) -> bool:

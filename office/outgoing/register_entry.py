@@ -131,8 +131,7 @@ def load_entry(
     if not may_see(request.site, request.user, OUT):
         return None
     query = select(outgoing).filter_by(id=paper_id).where(~hidden(request))
-    with request.site.office.connect() as connection:
-        row = connection.execute(query).first()  # raw, for `FILES.panel`
+    row = request.db.execute(query).first()  # raw, for `FILES.panel`
     if row is None:
         return None
     paper = OutgoingPaper.from_row(row)
@@ -143,37 +142,35 @@ def load_entry(
     routes = find_routes(request, paper) if by_hand and paper.state == State.NUMBERED else None
     unnumbered = paper.state in (State.SIGNING, State.SIGNED, State.ENTERED)
     series = [paper.series, *(other.row.series for other in others)] if unnumbered else []
-    with request.site.office.connect() as connection:
-        sendings = channel.history(connection, paper) if channel else []
-        return RegisterEntry(
-            row=paper,
-            line=lines_of(connection, [paper], set(), request.user.language)[0],
-            files=files,
-            history=format_history(
-                connection, request, outgoing, paper.id, HISTORY_COLUMNS, _history_verb, sendings
-            ),
-            channel=channel,
-            sending=channel.load(connection, request, paper) if channel else None,
-            in_ink=in_ink,
-            routes=routes,
-            held=_attached_scan(request, paper, files),
-            others=others,
-            next_number=next_number(connection, paper.series, today, paper.drafter)
-            if unnumbered
-            else None,
-            unused_series=unused_series(connection, request, series),
-            doubt=clock_doubt(connection, paper.series, today) if unnumbered else None,
-            today=today,
-            typed=typed,
-            corrects=find_paper(connection, corrected_id(paper)),
-            correction=correction_of(connection, paper.id),
-        )
+    sendings = channel.history(request.db, paper) if channel else []
+    return RegisterEntry(
+        row=paper,
+        line=lines_of(request.db, [paper], set(), request.user.language)[0],
+        files=files,
+        history=format_history(
+            request, outgoing, paper.id, HISTORY_COLUMNS, _history_verb, sendings
+        ),
+        channel=channel,
+        sending=channel.load(request.db, request, paper) if channel else None,
+        in_ink=in_ink,
+        routes=routes,
+        held=_attached_scan(request, paper, files),
+        others=others,
+        next_number=next_number(request.db, paper.series, today, paper.drafter)
+        if unnumbered
+        else None,
+        unused_series=unused_series(request.db, request, series),
+        doubt=clock_doubt(request.db, paper.series, today) if unnumbered else None,
+        today=today,
+        typed=typed,
+        corrects=find_paper(request.db, corrected_id(paper)),
+        correction=correction_of(request.db, paper.id),
+    )
 
 
 def _other_papers(request: PageRequest, paper: OutgoingPaper) -> list[OtherPaper]:
     """Load the meeting's other papers that are at the same step as this one."""
-    with request.site.office.connect() as connection:
-        rows = at_same_step(connection, request, paper)
+    rows = at_same_step(request, paper)
     return [_other_paper(request, row) for row in rows]
 
 

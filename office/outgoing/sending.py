@@ -36,13 +36,10 @@ def find_routes(request: PageRequest, paper: OutgoingPaper) -> Routes:
     """Sort a paper's recipients by route, and decide whether the channel is ticked by default."""
     settings, channel = request.site.auth.settings, delivery_channel()
     lines = addressees(paper.recipients)[0]
-    with request.site.office.connect() as connection:
-        in_accounts = find_reach(connection, settings, paper.id, lines, request.now).lines
-        by_channel = (
-            channel.reaches(connection, settings, paper, lines, request.now) if channel else []
-        )
-        is_unrestricted = may_send_automatically(connection, paper.id)
-        is_closed = rests_on_closed(connection, paper.id)
+    in_accounts = find_reach(request.db, settings, paper.id, lines, request.now).lines
+    by_channel = channel.reaches(request.db, settings, paper, lines, request.now) if channel else []
+    is_unrestricted = may_send_automatically(request.db, paper.id)
+    is_closed = rests_on_closed(request.db, paper.id)
     is_private = paper.session in request.site.sessions.schedule().private
     by_hand = {
         place: line for place, line in enumerate(lines) if line not in (*in_accounts, *by_channel)

@@ -8,7 +8,7 @@ from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import last_day
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
@@ -35,21 +35,20 @@ def today(request: PageRequest) -> Iterator[Todo]:
         *outgoing.c["id", "notation", "series", "title", "day"], func.count().over().label("papers")
     )
     oldest = counted.where(~hidden(request)).order_by(outgoing.c.id).limit(1)
-    with request.site.office.connect() as connection:
-        for chore, which in chores.items():
-            if row := connection.execute(oldest.where(which)).first():
-                yield Todo(
-                    title=t(f"outgoing.todo_{chore}", count=row.papers),
-                    path=f"{OUT}/{row.id}",
-                    act=t("registers.open"),
-                    detail=f"{row.notation} {heading_of(row.series, row.title)}".strip(),
-                    due=row.day and _next_working_day(connection, row.day),
-                )
+    for chore, which in chores.items():
+        if row := request.db.execute(oldest.where(which)).first():
+            yield Todo(
+                title=t(f"outgoing.todo_{chore}", count=row.papers),
+                path=f"{OUT}/{row.id}",
+                act=t("registers.open"),
+                detail=f"{row.notation} {heading_of(row.series, row.title)}".strip(),
+                due=row.day and _next_working_day(request.db, row.day),
+            )
 
 
 def _next_working_day(connection: Connection, day: date) -> date:
     """Return the last day for sending a paper that was issued on a day."""
-    return last_day(day, 1, working=True, works=Deadlines(connection).works)
+    return last_day(day, 1, working=True, works=load_deadlines(connection).works)
 
 
 def waiting(request: PageRequest, besides: Collection[int] = ()) -> int:
@@ -60,11 +59,10 @@ def waiting(request: PageRequest, besides: Collection[int] = ()) -> int:
     if not may(actor_of(request), KEEP, None):
         return 0
     ready = outgoing.c.state.in_((State.SIGNED, State.ENTERED, State.NUMBERED))
-    with request.site.office.connect() as connection:
-        return count_of(
-            connection,
-            outgoing,
-            ready | with_delivery(Delivery.REFUSED),
-            ~hidden(request),
-            outgoing.c.id.not_in(besides),
-        )
+    return count_of(
+        request.db,
+        outgoing,
+        ready | with_delivery(Delivery.REFUSED),
+        ~hidden(request),
+        outgoing.c.id.not_in(besides),
+    )

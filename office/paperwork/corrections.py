@@ -44,11 +44,10 @@ def load_correction(request: PageRequest, key: str) -> PaperDraft | None:
 
     It is the corrected paper's own draft, which also goes to that paper's recipients.
     """
-    with request.site.office.connect() as connection:
-        corrected = store.get_edition(connection, parse_id(key))
-        if corrected is None or key != str(corrected.id) or not is_begun(connection, corrected):
-            return None
-        stands = corrected.state == State.ISSUED and not is_withheld(connection, corrected)
+    corrected = store.get_edition(request.db, parse_id(key))
+    if corrected is None or key != str(corrected.id) or not is_begun(request.db, corrected):
+        return None
+    stands = corrected.state == State.ISSUED and not is_withheld(request.db, corrected)
     draft = load_draft(request, corrected.subject)
     if draft is None:
         return None

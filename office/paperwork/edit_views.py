@@ -115,8 +115,7 @@ def edit(request: PageRequest) -> Response:
         return request.redirect(paper.path)
     if save_form(request, build_form, save):
         return request.redirect(paper.path)
-    with request.site.office.connect() as connection:
-        form = build_form(connection)
+    form = build_form(request.db)
     return render_form(request, form, "paperwork/edit.html", paper=paper, facts_here=FACTS_HERE)
 
 

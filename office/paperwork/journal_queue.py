@@ -96,8 +96,7 @@ def queued_update(connection: Connection, paper: int) -> QueuedUpdate | None:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each update that waits or was refused, to the meeting's organizers."""
-    with request.site.office.connect() as connection:
-        updates = queued_updates(connection)
+    updates = queued_updates(request.db)
     language = request.user.language
     for update in updates:
         if request.user.roles_in(update.session) & ORGANIZERS_AND_CHAIR:

@@ -343,5 +343,4 @@ def load_paper(request: PageRequest, subject: str) -> AssembledPaper | None:
     draft = load_draft(request, subject)
     if draft is None:
         return None
-    with request.site.office.connect() as connection:
-        return build_paper(connection, subject, draft, request.site.council())
+    return build_paper(request.db, subject, draft, request.site.council())

@@ -53,11 +53,10 @@ def heads_of(request: PageRequest, body: str) -> list[Candidate]:
     The presidium and the delegation's heads can open the page for signing. Others sign in ink.
     """
     key = "standing" if body == COUNCIL else body
-    with request.site.office.connect() as connection:
-        issuer = get_issuer(connection, body, request.site.council())
-        unit = issuing_units(connection).get(key)
-        members = members_on(connection, unit.id, request.today) if unit else []
-        unable = find_unable(connection, request.site, Action.WORK, request.today)
+    issuer = get_issuer(request.db, body, request.site.council())
+    unit = issuing_units(request.db).get(key)
+    members = members_on(request.db, unit.id, request.today) if unit else []
+    unable = find_unable(request.db, request.site, Action.WORK, request.today)
     people = request.site.council_session().people.values()
     presidium = {person.id: person for person in people if Role.PRESIDIUM in person.roles}
     names = accounts.names(request.site.auth)
@@ -106,9 +105,8 @@ def lacks_its_head(request: PageRequest, draft: PaperDraft) -> set[str]:
 
 def is_without_head(request: PageRequest, body: str) -> bool:
     """Return whether an issuer's head is suspended today."""
-    with request.site.office.connect() as connection:
-        unit = issuing_units(connection).get("standing" if body == COUNCIL else body)
-        return unit is not None and is_head_suspended(connection, unit.id, request.today)
+    unit = issuing_units(request.db).get("standing" if body == COUNCIL else body)
+    return unit is not None and is_head_suspended(request.db, unit.id, request.today)
 
 
 def is_head_suspended(connection: Connection, unit: int, day: date) -> bool:
@@ -121,8 +119,7 @@ def is_head_suspended(connection: Connection, unit: int, day: date) -> bool:
 
 def unnamed_head(request: PageRequest, draft: PaperDraft) -> Signer:
     """Return the head who signs a draft, where the roster names nobody."""
-    with request.site.office.connect() as connection:
-        issuer = get_issuer(connection, _bodies(draft)[0], request.site.council())
+    issuer = get_issuer(request.db, _bodies(draft)[0], request.site.council())
     head = Candidate(issuer.signer(""))
     return (_by_order(head) if issuer.key == OFFICE != draft.issuer else head).signer
 
@@ -130,9 +127,8 @@ def unnamed_head(request: PageRequest, draft: PaperDraft) -> Signer:
 def edition_signers(request: PageRequest, edition: int | None) -> dict[str, Signer]:
     """Return an edition's signers by field, which the form proposes for the next edition."""
     query = select(*outgoing_signers.c[Signer.__struct_fields__]).filter_by(outgoing=edition)
-    with request.site.office.connect() as connection:
-        rows = connection.execute(query.order_by(outgoing_signers.c.id))
-        return {row.field: Signer(*row) for row in rows}
+    rows = request.db.execute(query.order_by(outgoing_signers.c.id))
+    return {row.field: Signer(*row) for row in rows}
 
 
 def secretaries(export: Export, usual: Collection[str] = ()) -> list[PersonRecord]:

@@ -36,8 +36,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     """Yield a note with the reason for a paper's substitute signer, until it is issued."""
     query = select(substitutions.c.reason, outgoing.c.link).join_from(substitutions, outgoing)
     query = query.where(outgoing.c.id == paper, outgoing.c.state.in_(UNISSUED))
-    with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+    rows = request.db.execute(query).all()
     language = request.user.language
     for reason, link in rows:
         note = text(language, "paperwork.substitute_signs", reason=reason)

@@ -60,10 +60,9 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     edition = paper.edition if paper.locked or paper.draft.entered else None
     is_open = paper.draft.may_edit and not paper.locked
     correction = paper.draft.entered and paper.draft.entered.correction
-    with request.site.office.connect() as connection:
-        if edition and not paper.draft.entered and corrections.is_begun(connection, edition):
-            correction = store.correction_subject(edition)
-        update = edition and queued_update(connection, edition.id)
+    if edition and not paper.draft.entered and corrections.is_begun(request.db, edition):
+        correction = store.correction_subject(edition)
+    update = edition and queued_update(request.db, edition.id)
     return render(
         request,
         "paperwork/paper.html",
@@ -84,8 +83,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _known_bodies(request: PageRequest) -> list[str]:
-    with request.site.office.connect() as connection:
-        return known_bodies(connection, request.today)
+    return known_bodies(request.db, request.today)
 
 
 def _shown(request: PageRequest, paper: AssembledPaper) -> Official:
@@ -117,9 +115,8 @@ def _filed_text(request: PageRequest, paper: AssembledPaper) -> str:
 def unlisted_bodies(request: PageRequest, paper: AssembledPaper) -> list[str]:
     """Return the bodies that the editable words name, and that are not among the recipients."""
     words = words_of(paper.body) if paper.upload else paper.text
-    with request.site.office.connect() as connection:
-        listed = (*paper.recipients, paper.issuer.name)
-        return named_bodies(connection, f"{paper.title}\n{words}", request.today, listed)
+    listed = (*paper.recipients, paper.issuer.name)
+    return named_bodies(request.db, f"{paper.title}\n{words}", request.today, listed)
 
 
 def file(request: PageRequest) -> Response:
@@ -260,8 +257,7 @@ def paper_page(request: PageRequest, edition: OutgoingPaper) -> str | None:
 def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
     """Yield notes for a signer: that the record has changed, and how the paper differs from it."""
     yield from substitutes.signing_notes(request, id)
-    with request.site.office.connect() as connection:
-        edition = store.get_edition(connection, id)
+    edition = store.get_edition(request.db, id)
     if not (edition and edition.state in UNISSUED):
         return
     paper = call_in_workspace(workspace_of(edition.series), load_paper, request, edition.subject)

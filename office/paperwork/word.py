@@ -105,8 +105,7 @@ def take_upload(request: PageRequest, target: WordTarget, done: str = "") -> Res
         target.store(tx, _taken(official, chosen))
         return 1
 
-    with request.site.office.connect() as connection:
-        is_repeated = is_resubmission(connection, request)
+    is_repeated = is_resubmission(request.db, request)
     try:
         if not is_repeated:
             run_idempotent(request, work)
@@ -140,9 +139,8 @@ def _preview(
     refusal: UserError | None = None,
 ) -> Response:
     """Show the changes that a file would make, for the user to choose from."""
-    with request.site.office.connect() as connection:
-        official, changes = _compare(connection, target, returned)
-        has_origin = target.prepare(connection, returned).origin is not None
+    official, changes = _compare(request.db, target, returned)
+    has_origin = target.prepare(request.db, returned).origin is not None
     from_file = [change for change in changes if change.source is not Source.HERE]
     questioned = set(target.questioned(_taken(official, from_file)))
     return render(

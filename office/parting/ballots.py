@@ -60,8 +60,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each parting whose ballots no member of the presidium has looked at."""
     if not request.user.roles & CHAIRS:
         return
-    with request.site.office.connect() as connection:
-        partings = list_partings(connection)
+    partings = list_partings(request.db)
     language = request.user.language
     for parting in partings:
         if parting.needs_review and not parting.rejoined:

@@ -32,21 +32,19 @@ from office.roster.tables import mandates, partings
 def part(request: PageRequest) -> Response:
     """Ask from which day an id was somebody else's, and part the two."""
     person = request.path["person"]
-    with request.site.office.connect() as connection:
-        query = select(mandates.c.first_day).filter_by(person=person).order_by(mandates.c.first_day)
-        days = or_404(list(connection.scalars(query)) or None)
-        history = [
-            (day, queries.term_on(connection, day), queries.delegates_on(connection, day)[person])
-            for day in days
-        ]
+    query = select(mandates.c.first_day).filter_by(person=person).order_by(mandates.c.first_day)
+    days = or_404(list(request.db.scalars(query)) or None)
+    history = [
+        (day, queries.term_on(request.db, day), queries.delegates_on(request.db, day)[person])
+        for day in days
+    ]
     form = PartingForm(request.user.language, request.form or None, {"day": days[-1]})
     error = None
     try:
         if request.form and form.accepted():
             _check_rights(request, person)
             operations.part(request, person, form.day.data)
-            with request.site.office.connect() as connection:
-                return request.redirect(f"{PATH}/{list_partings(connection, person)[-1].id}")
+            return request.redirect(f"{PATH}/{list_partings(request.db, person)[-1].id}")
     except UserError as refusal:
         error = refusal
     return render(
@@ -121,6 +119,5 @@ def _check_rights(request: PageRequest, *people: str) -> None:
 
 
 def _get_parting(request: PageRequest) -> Parting:
-    with request.site.office.connect() as connection:
-        by_id = {parting.id: parting for parting in list_partings(connection)}
+    by_id = {parting.id: parting for parting in list_partings(request.db)}
     return or_404(by_id.get(parse_id(request.path["id"]) or 0))

@@ -21,7 +21,7 @@ from hub.meeting.public_record import public_record
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT, Subject
 from hub.meeting.votes.effective_results import is_adopted, results_of
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.access import select_versions
 from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, documents, paper_items, versions
@@ -324,7 +324,9 @@ class PersonnelBusiness:
             # Art. 36(7) sets a limit only for the result of an election.
             days = [decision.day for decision in standing if decision.action is Action.ELECT]
             due = (
-                Deadlines(connection).due("election_ratification", min(days)).day if days else None
+                load_deadlines(connection).due("election_ratification", min(days)).day
+                if days
+                else None
             )
             authority = rules.authority_of(group[0], commune=self.commune)
             waiting = [decision for decision in standing if decision.key not in self.answers]

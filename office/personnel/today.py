@@ -138,8 +138,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the user's next steps in each recent session that has decided on people."""
     for number, meeting in _recent_sessions(request):
         if read_decisions(meeting)[0]:
-            with request.site.office.connect() as connection:
-                business = PersonnelBusiness(connection, number, meeting)
+            business = PersonnelBusiness(request.db, number, meeting)
             yield from next_steps(request, business)
 
 
@@ -151,8 +150,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
         return
     if not (announced or read_decisions(meeting)[0]):
         return
-    with request.site.office.connect() as connection:
-        business = PersonnelBusiness(connection, context.number, meeting)
+    business = PersonnelBusiness(request.db, context.number, meeting)
     if not business.matters:
         return
     t = partial(text, request.user.language)

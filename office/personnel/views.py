@@ -67,8 +67,7 @@ class AnswerForm(Form):
 def load(request: PageRequest) -> tuple[SessionContext, PersonnelBusiness]:
     """Return the session in the path with its personnel business."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        return context, PersonnelBusiness(connection, context.number, context.meeting)
+    return context, PersonnelBusiness(request.db, context.number, context.meeting)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -284,8 +283,7 @@ def load_request(request: PageRequest, key: str) -> PaperDraft | None:
     if not roles & READERS or number not in request.site.sessions.outlines():
         return None
     meeting = request.site.sessions.meeting(number)
-    with request.site.office.connect() as connection:
-        business = PersonnelBusiness(connection, number, meeting)
+    business = PersonnelBusiness(request.db, number, meeting)
     requests = (ratification for matter in business.matters for ratification in matter.requests)
     found = next(
         (ratification for ratification in requests if ratification.subject == f"{SUBJECT}:{key}"),

@@ -10,7 +10,7 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import describe_deadline, load_deadlines
 from office.kit.acts import get_action_summary
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments
@@ -40,25 +40,22 @@ FILES = Attachments(petitions, store.PATH, READ, KEEP)
 def petition_page(request: PageRequest) -> Response:
     """Show a petition. A merged one has its own text, but the progress of the one it went into."""
     actor = actor_of(request)
-    with request.site.office.connect() as connection:
-        petition = get_petition(connection, request, READ)
-        relatives = family(connection, petition.id)
-        head = relatives.into or petition
-        values: dict[str, object] = {
-            "answers": answers_to(connection, head.id),
-            "counted": _explain_deadline(connection, request.user.language, head),
-            "dues": [],
-            "matter_files": enclosures.list_files(connection, petition),
-            "letter": store.find_transfer_paper(connection, head),
-            "story": format_history(connection, request, petitions, petition.id, COLUMNS.values()),
-            "done": get_action_summary(connection, request, petitions),
-        }
-        if head.due:
-            values["dues"] = [Deadlines(connection).due("petition_publication", head.due)]
-        decides = petition.state not in UNCOUNTED and may(actor, KEEP, petition)
-        values["similar"] = decides and suggest_for(
-            connection, request.site.auth.settings, petition
-        )
+    petition = get_petition(request.db, request, READ)
+    relatives = family(request.db, petition.id)
+    head = relatives.into or petition
+    values: dict[str, object] = {
+        "answers": answers_to(request.db, head.id),
+        "counted": _explain_deadline(request.db, request.user.language, head),
+        "dues": [],
+        "matter_files": enclosures.list_files(request.db, petition),
+        "letter": store.find_transfer_paper(request.db, head),
+        "story": format_history(request, petitions, petition.id, COLUMNS.values()),
+        "done": get_action_summary(request.db, request, petitions),
+    }
+    if head.due:
+        values["dues"] = [load_deadlines(request.db).due("petition_publication", head.due)]
+    decides = petition.state not in UNCOUNTED and may(actor, KEEP, petition)
+    values["similar"] = decides and suggest_for(request.db, request.site.auth.settings, petition)
     values |= {"life": stages_of(head), "late": late_by(head, localtime(request.now).date())}
     values |= {
         "step": next_step_of(petition),
@@ -99,7 +96,7 @@ def _explain_deadline(connection: Connection, language: str, petition: Petition)
         return ""
     received = connection.scalar(select(transfers.c.delivered_on).filter_by(id=petition.transfer))
     if start := received or petition.sent_on:
-        due = Deadlines(connection).due(deadline_code(petition.level), start)
+        due = load_deadlines(connection).due(deadline_code(petition.level), start)
         if due.day == petition.due:
             facts = {
                 "start": format_value(start),

@@ -45,8 +45,7 @@ class SentElsewhereForm(PetitionForm):
 
 def form_page(request: PageRequest) -> Response:
     """Show the form, with its errors if it was submitted."""
-    with request.site.office.connect() as connection:
-        petition = get_petition(connection, request, KEEP)
+    petition = get_petition(request.db, request, KEEP)
     form = _form(request, petition)
     if request.form:
         form.accepted()

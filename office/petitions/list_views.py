@@ -30,16 +30,15 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 def list_page(request: PageRequest) -> Response:
     """Show the list of petitions, with recent jobs and unfinished imports."""
     today = localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        # Jobs first: one that ends meanwhile must not be called done above the old rows.
-        jobs = recent_jobs(connection, request, JOBS)
-        page = ListPage(
-            connection, request, listing_on(connection, today, request.query), visible(request)
-        )
-        done, drafts = (
-            get_action_summary(connection, request, petitions),
-            IMPORTER.waiting(connection, request),
-        )
+    # Jobs first: one that ends meanwhile must not be called done above the old rows.
+    jobs = recent_jobs(request.db, request, JOBS)
+    page = ListPage(
+        request.db, request, listing_on(request.db, today, request.query), visible(request)
+    )
+    done, drafts = (
+        get_action_summary(request.db, request, petitions),
+        IMPORTER.waiting(request.db, request),
+    )
     page.rows = [list_row(Petition.from_mapping(row), today) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "drafts": drafts, "importer": IMPORTER}
     return render(request, "petitions/list.html", 200, **values, unfit=request.query.get("unfit"))
@@ -77,10 +76,9 @@ def act(request: PageRequest) -> Response:
 def _ticked_ids(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
     """Return the ids of the ticked petitions that the user may edit and that meet `fit`."""
     listing = replace(LISTING, today=localtime(request.now).date())
-    with request.site.office.connect() as connection:
-        return chosen_ids(
-            connection, request, listing, permitted(actor_of(request), KEEP, petitions) & fit
-        )
+    return chosen_ids(
+        request.db, request, listing, permitted(actor_of(request), KEEP, petitions) & fit
+    )
 
 
 def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:

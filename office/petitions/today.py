@@ -21,9 +21,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not may(actor_of(request), KEEP, None):
         return
     query = select(func.count(), func.min(OWED_BY))
-    with request.site.office.connect() as connection:
-        late = query.where(COUNTED, timeliness(request.today)["unreminded"])
-        count, due = connection.execute(late).one()
+    late = query.where(COUNTED, timeliness(request.today)["unreminded"])
+    count, due = request.db.execute(late).one()
     if count:
         t = partial(text, request.user.language)
         yield Todo(

@@ -2,8 +2,8 @@
 
 from sqlalchemy import Connection, select, union
 
+from db.reader import current_reader, read_once
 from office.kit.council.profile import current_profile
-from office.kit.council.serving import read_once
 from office.kit.rights.tables import unit
 from office.maps.tables import villages
 from office.places.tables import communes
@@ -14,7 +14,9 @@ _NAMES = union(*map(select, (unit.c.name, communes.c.name, communes.c.district, 
 
 def proper_names() -> frozenset[Phrase]:
     """Return the names with and without accents. Outside a page or job, only the provinces."""
-    return read_once(_read_names) or phrases("provinces")
+    if (reader := current_reader()) is None:
+        return phrases("provinces")
+    return read_once(reader, _read_names, unit, communes, villages)
 
 
 def _read_names(connection: Connection) -> frozenset[Phrase]:

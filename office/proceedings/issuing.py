@@ -257,6 +257,5 @@ def withdraw(tx: Change, subjects: Collection[str]) -> None:
 def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
     """Yield the open tasks of papers that are about to be annulled."""
     if papers := [subject for subject in subjects if subject.startswith("proceedings:")]:
-        with request.site.office.connect() as connection:
-            in_force = _list_duties(connection, outgoing.c.subject.in_(papers))
+        in_force = _list_duties(request.db, outgoing.c.subject.in_(papers))
         yield from open_tasks(request, [duty.subject for duty in in_force])

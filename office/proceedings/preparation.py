@@ -16,7 +16,7 @@ from hub.meeting.state.host_state import Host, MeetingPurpose
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.meetings.operations import SITTING, draft_of, host_of
@@ -57,7 +57,7 @@ def is_prepared(host: Host | None) -> bool:
 
 def due_papers(connection: Connection, session: int, outline: Outline) -> Iterator[DuePaper]:
     """Yield a meeting's plan and the notices of its surveys, each with its deadline."""
-    deadlines = Deadlines(connection)
+    deadlines = load_deadlines(connection)
     if outline.host and outline.host.purpose is MeetingPurpose.HEARING:
         held_on = date.fromisoformat(outline.session.starts[:10])
         yield DuePaper(plan_subject(session), deadlines.before("hearing_plan", held_on).day)
@@ -75,8 +75,7 @@ def load_plan(request: PageRequest, key: str) -> PaperDraft | None:
     if meeting is None or host_of(meeting).purpose is not MeetingPurpose.HEARING:
         return None
     host = host_of(meeting)
-    with request.site.office.connect() as connection:
-        matters = [item.title for item in open_items(connection, session, meeting).values()]
+    matters = [item.title for item in open_items(request.db, session, meeting).values()]
     respondents, others = _guests(meeting)
     starts = datetime.fromisoformat(meeting.sittings[SITTING].starts)
     facts = say(
@@ -109,8 +108,7 @@ def load_plan(request: PageRequest, key: str) -> PaperDraft | None:
 
 def load_notice(request: PageRequest, key: str) -> PaperDraft | None:
     """Draft the notice of the survey with id `key`, or return None if the user may not read it."""
-    with request.site.office.connect() as connection:
-        survey = fetch_first(connection, Survey, select(surveys).filter_by(id=parse_id(key)))
+    survey = fetch_first(request.db, Survey, select(surveys).filter_by(id=parse_id(key)))
     if survey is None or key != str(survey.id):
         return None
     meeting = _readable_meeting(request, survey.session, survey_subject(survey.id))
@@ -152,8 +150,7 @@ def _readable_meeting(request: PageRequest, session: int, subject: str) -> Meeti
     if not (outline and outline.host and outline.host.bodies and request.user.knows_of(session)):
         return None
     if not may_manage(request, session):
-        with request.site.office.connect() as connection:
-            edition = last_editions(connection, [subject]).get(subject)
+        edition = last_editions(request.db, [subject]).get(subject)
         is_issued = edition is not None and edition.state == State.ISSUED
         if not (is_issued and request.user.roles_in(session)):
             return None

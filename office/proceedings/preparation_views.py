@@ -50,9 +50,8 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     if not (outline and request.user.roles_in(session)):
         return None
     manages = may_manage(request, session)
-    with request.site.office.connect() as connection:
-        papers = list(due_papers(connection, session, outline))
-        editions = last_editions(connection, [paper.subject for paper in papers])
+    papers = list(due_papers(request.db, session, outline))
+    editions = last_editions(request.db, [paper.subject for paper in papers])
     if not manages:
         editions = {
             key: edition for key, edition in editions.items() if edition.state == State.ISSUED
@@ -102,8 +101,7 @@ def edit_survey(request: PageRequest) -> Response:
     if saved := save_form(request, build_form, save):
         back = f"/office/meetings/{context.number}#preparation"
         return request.redirect(back if survey else paper_path(survey_subject(saved)))
-    with request.site.office.connect() as connection:
-        form = build_form(connection)
+    form = build_form(request.db)
     return render_form(request, form, "proceedings/survey.html", held=context, survey=survey)
 
 

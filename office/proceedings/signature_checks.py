@@ -78,9 +78,8 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)
     account = account_for(request, edition.session, strict=True)
-    with request.site.office.connect() as connection:
-        target = target_of(request.site, connection, edition.paper)
-        draft = load_draft(connection, edition.paper, account, target.title if target else "")
+    target = target_of(request.site, request.db, edition.paper)
+    draft = load_draft(request.db, edition.paper, account, target.title if target else "")
     yield from draft.review.signing_notes(language, edition.link)
 
 

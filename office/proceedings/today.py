@@ -34,9 +34,8 @@ def _before_meetings(request: PageRequest) -> Iterator[Todo]:
             continue
         if outline.begun or outline.session.starts[:10] < str(request.today):
             continue
-        with request.site.office.connect() as connection:
-            papers = list(due_papers(connection, number, outline))
-            last = last_editions(connection, [paper.subject for paper in papers])
+        papers = list(due_papers(request.db, number, outline))
+        last = last_editions(request.db, [paper.subject for paper in papers])
         for paper in papers:
             submitted = paper.subject in last and last[paper.subject].state in STANDING
             if submitted or (paper.survey and paper.survey.day < request.today):
@@ -61,8 +60,7 @@ def _after_meetings(request: PageRequest) -> Iterator[Todo]:
     if not held:
         return
     query = select(outgoing.c.session).join(editions).where(outgoing.c.state.in_(STANDING))
-    with request.site.office.connect() as connection:
-        submitted = set(connection.scalars(query.where(outgoing.c.session.in_(held))))
+    submitted = set(request.db.scalars(query.where(outgoing.c.session.in_(held))))
     language = request.user.language
     for number in sorted(held.keys() - submitted):
         yield Todo(

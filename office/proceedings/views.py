@@ -99,10 +99,9 @@ def _get_paper(
     A paper that the user may not read is not found.
     """
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        listed = papers.list_papers(
-            connection, context.number, context.meeting, manages=bool(context.roles & MANAGERS)
-        )
+    listed = papers.list_papers(
+        request.db, context.number, context.meeting, manages=bool(context.roles & MANAGERS)
+    )
     name = request.path["name"].removeprefix(papers.CORRECT)
     paper = or_404(next((paper for paper in listed if paper.name == name), None))
     if not _may_read(context.roles, paper):
@@ -118,28 +117,24 @@ def _get_source(
         raise UserError("doors.not_allowed")
     if not has_begun(context.meeting):
         raise UserError("proceedings.not_begun")
-    with request.site.office.connect() as connection:
-        target = appraisals.target_of(request.site, connection, paper)
+    target = appraisals.target_of(request.site, request.db, paper)
     account = account_for(request, paper.session, strict=True)
     return DraftSource(paper, account, target, request.path["name"].startswith(papers.CORRECT))
 
 
-def _submitted_drafts(
-    request: PageRequest, connection: Connection, source: DraftSource
-) -> Iterator[MeetingPaperDraft]:
+def _submitted_drafts(request: PageRequest, source: DraftSource) -> Iterator[MeetingPaperDraft]:
     """Yield the drafts of the meeting's other submitted papers.
 
     Editing a note no longer changes those, so the page lists them.
     """
-    for paper, edition in papers.last_editions(connection, source.paper.session, STANDING).items():
+    for paper, edition in papers.last_editions(request.db, source.paper.session, STANDING).items():
         if paper != source.paper and edition.state in STANDING and not edition.withheld:
-            target = appraisals.target_of(request.site, connection, paper)
-            yield DraftSource(paper, source.account, target, correct=False).draft(connection)
+            target = appraisals.target_of(request.site, request.db, paper)
+            yield DraftSource(paper, source.account, target, correct=False).draft(request.db)
 
 
 def _read_draft(request: PageRequest, source: DraftSource) -> MeetingPaperDraft:
-    with request.site.office.connect() as connection:
-        return source.draft(connection)
+    return source.draft(request.db)
 
 
 def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
@@ -183,9 +178,8 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
 def link_drafts(request: PageRequest) -> Response:
     """Save which of the council's items each item of a meeting appraises."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        items = papers.appraisable_items(connection, context.number, context.meeting)
-        offered = appraisals.list_targets(request.site, connection, context.number)
+    items = papers.appraisable_items(request.db, context.number, context.meeting)
+    offered = appraisals.list_targets(request.site, request.db, context.number)
     # A link opens the item's file to the members only if this user may read it too.
     kept = reader_of(request).sessions_as(KEEPERS)
 
@@ -212,12 +206,11 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         return as_file(request)
     source = _get_source(request, context, paper)
     given = TASKS.filter_by(session=paper.session).where(COUNTED)
-    with request.site.office.connect() as connection:
-        draft = source.draft(connection)
-        by_subject = {task.subject: task for task in fetch_all(connection, Task, given)}
-        submitted = list(_submitted_drafts(request, connection, source))
-        history = papers.editions_of(connection, paper)
-        update = draft.standing and queued_update(connection, draft.standing.id)
+    draft = source.draft(request.db)
+    by_subject = {task.subject: task for task in fetch_all(request.db, Task, given)}
+    submitted = list(_submitted_drafts(request, source))
+    history = papers.editions_of(request.db, paper)
+    update = draft.standing and queued_update(request.db, draft.standing.id)
     locked = draft.locked
     lines = lines_of(edition) if edition and locked else draft.lines
     letterhead = draft.issuer.letterhead
@@ -266,8 +259,7 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
         return None
     if paper.session is None or not may_manage(request, paper.session):
         return None
-    with request.site.office.connect() as connection:
-        shown = papers.last_editions(connection, paper.session, STANDING).values()
+    shown = papers.last_editions(request.db, paper.session, STANDING).values()
     is_shown = any(edition.id == paper.id and not edition.withheld for edition in shown)
     return paper.link if is_shown and may_see(request.site, request.user, paper.link) else None
 
@@ -377,8 +369,7 @@ def _signing_order(request: PageRequest, draft: MeetingPaperDraft) -> SigningOrd
     order, body = signing_order(draft.account), draft.host.bodies[0]
     if body.kind is BodyKind.TEAM or not body.suspended:
         return order
-    with request.site.office.connect() as connection:
-        is_headless = is_head_suspended(connection, body.unit, draft.held_on)
+    is_headless = is_head_suspended(request.db, body.unit, draft.held_on)
     return order._replace(head="", took_over=True) if is_headless else order
 
 

@@ -46,9 +46,8 @@ def profile_page(request: PageRequest) -> Response:
         return request.redirect(
             guide_or(request.site.auth, request.user.roles, f"{PROFILE_PAGE}?saved")
         )
-    with request.site.office.connect() as connection:
-        form = build_form(request, connection)
-        open_work = count_open_work(connection, request.now)
+    form = build_form(request, request.db)
+    open_work = count_open_work(request.db, request.now)
     return render_form(
         request,
         form,
@@ -69,8 +68,7 @@ def switch(request: PageRequest) -> Response:
     on = rules.with_needs([module]) if request.form.get("on") else set()
     off = [] if on else rules.with_dependents(module)
     affected = list(filter(module_on, off))
-    with request.site.office.connect() as connection:
-        open_work = count_open_work(connection, request.now)
+    open_work = count_open_work(request.db, request.now)
     if (len(affected) > 1 or open_work.keys() & affected) and "confirmed" not in request.form:
         return render(
             request, "profile/confirm.html", module=module, affected=affected, open_work=open_work

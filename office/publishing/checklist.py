@@ -30,10 +30,9 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     closing = max(
         (sitting.closed_at or 0 for sitting in context.meeting.sittings.values()), default=0
     )
-    with request.site.office.connect() as connection:
-        head = find_newest_head(connection, SESSIONS, key)
-        released_at = connection.scalar(released) or 0
-        unpublished = count_unpublished(connection, context.number)
+    head = find_newest_head(request.db, SESSIONS, key)
+    released_at = request.db.scalar(released) or 0
+    unpublished = count_unpublished(request.db, context.number)
     if head is None or head.state != State.PUBLISHED:
         state = "private"
     elif context.meeting.session.stage is not Stage.CLOSED or released_at < closing:

@@ -17,8 +17,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do while the portal waits."""
     if request.site.auth.settings.portal == "off":
         return
-    with request.site.office.connect() as connection:
-        held = is_held(connection)
+    held = is_held(request.db)
     if held:
         t = partial(text, request.user.language)
         yield Todo(title=t("publishing.held"), path=PATH, act=t("publishing.title"), urgent=True)

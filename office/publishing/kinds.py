@@ -109,9 +109,8 @@ def make_offers[Thing: HasPath](
         )
 
     def offers(request: PageRequest) -> list[Offer]:
-        with request.site.office.connect() as connection:
-            edits = read_edits(connection)
-            return [offer(thing, edits[thing.path]) for thing in read(connection, request)]
+        edits = read_edits(request.db)
+        return [offer(thing, edits[thing.path]) for thing in read(request.db, request)]
 
     return offers
 

@@ -24,8 +24,7 @@ def today(request: PageRequest) -> Iterator[Panel]:
         or context.meeting.session.stage is Stage.CLOSED
     ):
         return
-    with request.site.office.connect() as connection:
-        published = editions.versions(connection, SESSIONS, str(context.number), request.now)
+    published = editions.versions(request.db, SESSIONS, str(context.number), request.now)
     if not published:
         yield Panel(
             "publishing/unannounced.html", {"path": page_of(context.number)}, in_calendar=True

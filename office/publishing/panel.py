@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.errors import UserError
@@ -21,18 +21,18 @@ ONE = f"{PATH}/editions/{{kind}}/{{key}}"
 FURTHEST = 366 * 86_400 * SECOND
 
 
-def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
+def about(request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
     """Return the values for the panel in `publishing/parts.html`: a thing's status and history.
 
     `offer` is the thing that could be published. `acts` are the latest 20 times that it was
     published, withdrawn or erased.
     """
-    heads = list_heads(connection, kind.name, offer.key)
+    heads = list_heads(request.db, kind.name, offer.key)
     done = select(acts).filter_by(kind=kind.name, key=offer.key).order_by(acts.c.id.desc())
     return base_context(request) | {
         "kind": kind,
         "standing": PublicationStatus(offer, heads, request.now),
-        "acts": connection.execute(done.limit(20)).all(),
+        "acts": request.db.execute(done.limit(20)).all(),
         "names": accounts.names(request.site.auth),
         "address": ONE.format(kind=kind.name, key=offer.key),
     }

@@ -40,12 +40,11 @@ def on_erased(tx: Change) -> None:
 
 def is_on_portal(request: PageRequest, session: int, item: str, files: Collection[int]) -> bool:
     """Return whether a session's public version rests on an item or on one of some renditions."""
-    with request.site.office.connect() as connection:
-        heads = public_heads(connection, SESSIONS, [str(session)], request.now)
-        if not heads:
-            return False
-        query = select(*editions.c["items", "renditions"]).filter_by(id=heads[-1].id)
-        items, sources = connection.execute(query).one()
+    heads = public_heads(request.db, SESSIONS, [str(session)], request.now)
+    if not heads:
+        return False
+    query = select(*editions.c["items", "renditions"]).filter_by(id=heads[-1].id)
+    items, sources = request.db.execute(query).one()
     return [session, item] in items or not set(files).isdisjoint(sources)
 
 

@@ -40,8 +40,7 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     rows = _filtered(request, every)
     paginator = Paginator(request, len(rows), path=PATH)
     counts = Counter(publication_status.state for publication_status in every)
-    with request.site.office.connect() as connection:
-        held = is_held(connection)
+    held = is_held(request.db)
     return render(
         request, "publishing/overview.html", refusal=error,
         kinds=kinds().values(), kind=kind, rows=paginator.slice(rows),
@@ -116,8 +115,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
     if offer.page:
         return request.redirect(offer.page)
     [offer] = kind.expand(request, [offer])
-    with request.site.office.connect() as connection:
-        values = about(connection, request, kind, offer)
+    values = about(request, kind, offer)
     content = (offer.preview or offer.draft.content) if offer.draft else None
     values |= {"it": content, "texts": list(dict.fromkeys(texts_in(to_builtins(content))))}
     return render(request, "publishing/one.html", refusal=error, **values)
@@ -185,8 +183,7 @@ def _publish(
             raise UserError("publishing.changed_meanwhile")
         drafts[key] = draft
     corrections = Corrections(kind.name, by_key.values(), request.now)
-    with request.site.office.connect() as connection:
-        corrections.compare(connection)
+    corrections.compare(request.db)
     with change(request.site.office, request.acting_user, request.now) as tx:
         refuse_secrets(tx.connection, *drafts.values())
         corrections.withdraw(tx)
@@ -196,8 +193,7 @@ def _publish(
 def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:
     """Return the statuses of a kind, without unpublished meetings that are hidden from the user."""
     offers = list(kind.offers(request))
-    with request.site.office.connect() as connection:
-        statuses = publication_statuses(connection, kind.name, offers, request.now)
+    statuses = publication_statuses(request.db, kind.name, offers, request.now)
     hidden = set(map(str, request.user.hidden_meetings() if kind.name == SESSIONS else ()))
     return [status for status in statuses if status.public or status.offer.key not in hidden]
 

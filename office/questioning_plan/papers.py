@@ -57,19 +57,18 @@ def _load(step: Step, request: PageRequest, key: str) -> PaperDraft | None:
     if not request.user.may(OFFICE | LEADERS, session):
         return None
     meeting = request.site.sessions.meeting(session, FORM_TIMEOUT)
-    with request.site.office.connect() as connection:
-        topics = Topics(connection, session, meeting)
-        blank = PaperDraft(
-            type=series.LETTER,
-            title=say(f"title_{step}", session=full_name(meeting.session)),
-            issuer=series.OFFICE,
-            session=session,
-            parent=(text(request.user.language, "office.way_questioning"), topics.path),
-            may_edit=bool(request.user.roles_in(session) & RECORD_KEEPERS),
-        )
-        if topics.opening is None:
-            return replace(blank, lacks="questioning_plan.no_date")
-        return WRITERS[step](connection, topics, request.today, blank)
+    topics = Topics(request.db, session, meeting)
+    blank = PaperDraft(
+        type=series.LETTER,
+        title=say(f"title_{step}", session=full_name(meeting.session)),
+        issuer=series.OFFICE,
+        session=session,
+        parent=(text(request.user.language, "office.way_questioning"), topics.path),
+        may_edit=bool(request.user.roles_in(session) & RECORD_KEEPERS),
+    )
+    if topics.opening is None:
+        return replace(blank, lacks="questioning_plan.no_date")
+    return WRITERS[step](request.db, topics, request.today, blank)
 
 
 def _lines(*lines: str) -> str:

@@ -16,7 +16,7 @@ from hub.meeting.public_record import public_record
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.question_state import GroupStage, IssueGroup, Promise, Questioning
 from office.convening.rules import events_of
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import Due, last_day_before
 from office.documents.tables import paper_items
 from office.questioning_plan.rules import Step
@@ -53,7 +53,7 @@ class Topics:
         self.meeting = meeting
         self.name = meeting.session.name
         self.path = page_path(session)
-        self.deadlines = Deadlines(connection)
+        self.deadlines = load_deadlines(connection)
         marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
         self._secret = with_children(meeting, frozenset(marked))
 

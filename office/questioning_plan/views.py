@@ -75,8 +75,7 @@ def section(request: PageRequest, subject: str) -> Timetable | None:
 
 
 def _load_timetable(request: PageRequest, context: SessionContext) -> Timetable:
-    with request.site.office.connect() as connection:
-        return Timetable(connection, request, Topics(connection, context.number, context.meeting))
+    return Timetable(request.db, request, Topics(request.db, context.number, context.meeting))
 
 
 def _get_council_session(request: PageRequest) -> SessionContext:
@@ -137,15 +136,14 @@ def _apply_choice(request: PageRequest, context: SessionContext) -> None:
 
     The chosen topics stay proposed until the council decides.
     """
-    with request.site.office.connect() as connection:
-        form = standing_form(
-            connection, get_plan(connection, context.number).choice_form, request.today
-        )
-        if form is None:
-            raise UserError("changed_meanwhile")
-        form.require(Stage.LOCKED, request.now)
-        shares = result_of(form, answers_to(connection, form)).shares
-        topics = Topics(connection, context.number, context.meeting)
+    form = standing_form(
+        request.db, get_plan(request.db, context.number).choice_form, request.today
+    )
+    if form is None:
+        raise UserError("changed_meanwhile")
+    form.require(Stage.LOCKED, request.now)
+    shares = result_of(form, answers_to(request.db, form)).shares
+    topics = Topics(request.db, context.number, context.meeting)
     groups = {group.id: group for group in topics.groups}
     dropped = unchosen({id: group.title for id, group in groups.items()}, shares)
     commands = [
@@ -173,8 +171,7 @@ CHANGES: dict[str, Callable[[Change, Topics, PageRequest], None]] = {
 
 
 def _load_resolution(request: PageRequest, context: SessionContext) -> QuestioningResolution:
-    with request.site.office.connect() as connection:
-        return load_resolution(connection, Topics(connection, context.number, context.meeting))
+    return load_resolution(request.db, Topics(request.db, context.number, context.meeting))
 
 
 def resolution_page(request: PageRequest, refusal: UserError | None = None) -> Response:

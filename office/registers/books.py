@@ -58,7 +58,6 @@ def count_of(connection: Connection, table: Table, *which: ColumnElement[bool]) 
 
 
 def page_of(
-    connection: Connection,
     request: PageRequest,
     book: Book,
     visible: ColumnElement[bool],
@@ -66,7 +65,7 @@ def page_of(
 ) -> dict[str, Any]:
     """Return the template values for `registers/book.html`."""
     year, column = year_of(request), book.table.c.year
-    stored_years = connection.scalars(select(column).distinct().where(column.is_not(None)))
+    stored_years = request.db.scalars(select(column).distinct().where(column.is_not(None)))
     return {
         "year": year,
         "years": {
@@ -74,19 +73,19 @@ def page_of(
             for listed_year in sorted({*stored_years, year}, reverse=True)
         },
         "book": book.path,
-        "jobs": recent_jobs(connection, request, jobs),  # before the rows, which a job may add to
-        "list": ListPage(connection, request, replace(book, path=request.user.path), visible),
-        "tabs": _tabs(connection, request, year),
+        "jobs": recent_jobs(request.db, request, jobs),  # before the rows, which a job may add to
+        "list": ListPage(request.db, request, replace(book, path=request.user.path), visible),
+        "tabs": _tabs(request, year),
         "keeps": may(actor_of(request), KEEP, None),
         "today": localtime(request.now).date(),
     }
 
 
-def _tabs(connection: Connection, request: PageRequest, year: int) -> list[Tab]:
+def _tabs(request: PageRequest, year: int) -> list[Tab]:
     """Return the tabs of all registers, that of incoming papers first."""
     tabs: list[Tab] = []
     for tabs_of in implementations_of(REGISTER_TABS):
-        tabs += tabs_of(connection, request, year)
+        tabs += tabs_of(request.db, request, year)
     return sorted(tabs, key=lambda tab: not tab.path.startswith(IN))
 
 

@@ -42,9 +42,8 @@ class Printer[RecordT: Record](Exporter):
         selection, year = self.listing.selection(request.form.get("query", "")), year_of(request)
         table, hidden = self.listing.table, self.hidden(request)
         visible = (table.c.year == year) & ~hidden if selection.words else table.c.year == year
-        with request.site.office.connect() as connection:
-            ids = chosen_ids(connection, request, self.listing, visible)
-            withheld = tuple(connection.scalars(select(table.c.id).where(visible, hidden)))
+        ids = chosen_ids(request.db, request, self.listing, visible)
+        withheld = tuple(request.db.scalars(select(table.c.id).where(visible, hidden)))
         args = ExportArgs(
             ids=tuple(reversed(ids)),
             table=str(table.name),

@@ -36,10 +36,9 @@ LONGEST_TEXT = 20_000
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    with request.site.office.connect() as connection:
-        if not has_permit(connection, request.session.person):
-            return
-        count = connection.scalar(select(func.count()).where(_visible(request)))
+    if not has_permit(request.db, request.session.person):
+        return
+    count = request.db.scalar(select(func.count()).where(_visible(request)))
     if count:
         language = request.user.language
         title = text(language, "rewording.todo", count=count)
@@ -47,22 +46,20 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def index(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        if not has_permit(connection, request.session.person):
-            return render(request, "rewording/list.html", permitted=False)
-        query = select(entries).where(_visible(request)).order_by(entries.c.id)
-        rows, paginator = paginate(connection, request, query)
-        is_searched = connection.scalar(select(searches.c.id)) is not None
+    if not has_permit(request.db, request.session.person):
+        return render(request, "rewording/list.html", permitted=False)
+    query = select(entries).where(_visible(request)).order_by(entries.c.id)
+    rows, paginator = paginate(request.db, request, query)
+    is_searched = request.db.scalar(select(searches.c.id)) is not None
     values = {"rows": rows, "paginator": paginator, "is_searched": is_searched}
     return render(request, "rewording/list.html", permitted=True, **values)
 
 
 def page(request: PageRequest) -> Response:
     """Show a text. For a protected writer that is a look, which needs a reason and is logged."""
-    with request.site.office.connect() as connection:
-        entry = _get_entry(connection, request)
-        identities = Identities(connection, request.site.auth.settings)
-        is_protected = bool(entry.writer and identities.one(entry.writer).protected)
+    entry = _get_entry(request.db, request)
+    identities = Identities(request.db, request.site.auth.settings)
+    is_protected = bool(entry.writer and identities.one(entry.writer).protected)
     if is_protected and not request.form:
         return render(request, "rewording/text.html", entry=entry, refusal=None)
     try:
@@ -125,13 +122,12 @@ def _show(
 ) -> Response:
     """Render an entry's text with its suspect words marked, and its withheld sentences."""
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        words = read_text(connection, entry.source, entry.row_id, entry.field)
-        if entry.kind is Kind.DOUBT:
-            writer = Identities(connection, settings).contact(or_404(entry.writer))
-            spans = doubtful_spans(writer, words)
-        else:
-            spans = telling_spans(words)
+    words = read_text(request.db, entry.source, entry.row_id, entry.field)
+    if entry.kind is Kind.DOUBT:
+        writer = Identities(request.db, settings).contact(or_404(entry.writer))
+        spans = doubtful_spans(writer, words)
+    else:
+        spans = telling_spans(words)
     values = {
         "pieces": _pieces(words, spans),
         "withheld": store.withheld_sentences(settings, entry),

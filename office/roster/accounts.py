@@ -107,8 +107,7 @@ def close_leavers(request: PageRequest, people: Collection[str], gone: Collectio
 
     `gone` have just left, and may have no mandate on record any more.
     """
-    with request.site.office.connect() as connection:
-        allowed = leavers(connection, request, gone).keys() & set(people)
+    allowed = leavers(request.db, request, gone).keys() & set(people)
     for person in allowed:
         close_account(request, person)
     closed = {

@@ -43,17 +43,16 @@ def index(request: PageRequest) -> Response:
     keeps = request.user.may(KEEPERS)
     query = select(post).join(unit).where(post_in_force(request.today), UNITS.visible(request))
     posts = defaultdict(list)
-    with request.site.office.connect() as connection:
-        context = {
-            "jobs": recent_jobs(connection, request, UNITS.jobs),
-            "list": ListPage(connection, request, UNITS.listing, UNITS.visible(request)),
-            "done": get_action_summary(connection, request, unit),
-            "drafts": UNITS.importer.waiting(connection, request),
-            "missing": keeps and missing_bodies(connection, current_profile(), request.today),
-            "heads": keeps and _heads(connection, request.today),
-        }
-        for held in sorted(fetch_all(connection, HeldPost, query), key=seniority):
-            posts[held.unit].append(held)
+    context = {
+        "jobs": recent_jobs(request.db, request, UNITS.jobs),
+        "list": ListPage(request.db, request, UNITS.listing, UNITS.visible(request)),
+        "done": get_action_summary(request.db, request, unit),
+        "drafts": UNITS.importer.waiting(request.db, request),
+        "missing": keeps and missing_bodies(request.db, current_profile(), request.today),
+        "heads": keeps and _heads(request.db, request.today),
+    }
+    for held in sorted(fetch_all(request.db, HeldPost, query), key=seniority):
+        posts[held.unit].append(held)
     return render(
         request,
         "roster/bodies.html",
@@ -99,8 +98,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each body whose posts disagree with a delegate's title about its head."""
     if not request.user.may(KEEPERS):
         return
-    with request.site.office.connect() as connection:
-        disputed = disputed_heads(connection, request.today)
+    disputed = disputed_heads(request.db, request.today)
     t = partial(text, request.user.language)
     for head in disputed:
         yield Todo(

@@ -38,8 +38,7 @@ def protected_people(request: PageRequest, people: Collection[str]) -> set[str]:
     if Role.ADMINISTRATOR in request.user.roles:
         return set()
     query = select(post.c.person).join(unit).where(unit.c.kind.not_in(BODY_KINDS))
-    with request.site.office.connect() as connection:
-        officials = set(connection.scalars(query.where(post_in_force(request.today))))
+    officials = set(request.db.scalars(query.where(post_in_force(request.today))))
     protected = set()
     for account in accounts.list_accounts(request.site.auth):
         if account.person not in people or account.person == request.session.person:

@@ -48,8 +48,7 @@ def to_person(request: PageRequest) -> Response:
 
 def to_mandate(request: PageRequest, id: int | None, done: str) -> Response:
     """Redirect to a mandate on its person's page. `done` is the key of the change to undo."""
-    with request.site.office.connect() as connection:
-        person = or_404(connection.scalar(select(mandates.c.person).filter_by(id=id)))
+    person = or_404(request.db.scalar(select(mandates.c.person).filter_by(id=id)))
     return request.redirect(f"{person_path(person)}?{urlencode({'mandate': id, 'done': done})}")
 
 
@@ -57,12 +56,11 @@ def join(request: PageRequest) -> Response:
     """Add a delegate. If somebody has the same name, ask whether it is that person."""
     form = DelegateForm(request.user.language, request.form or None)
     day = form.day.data or requested_day(request)
-    with request.site.office.connect() as connection:
-        term = queries.nearest_term(connection, day)
-        names = known_names(connection, accounts.names(request.site.auth))
-        serving = queries.delegates_on(connection, day)
-        ever = queries.last_known(connection)
-        groups = queries.bodies_on(connection, day, "group")
+    term = queries.nearest_term(request.db, day)
+    names = known_names(request.db, accounts.names(request.site.auth))
+    serving = queries.delegates_on(request.db, day)
+    ever = queries.last_known(request.db)
+    groups = queries.bodies_on(request.db, day, "group")
     if term is None:
         return request.redirect(f"{PATH}/terms/new")
     form.first = term.first_day
@@ -117,10 +115,9 @@ def _offer_namesakes(
 
 def edit(request: PageRequest) -> Response:
     """Show the form of a delegate's details, or apply its changes from the chosen day on."""
-    with request.site.office.connect() as connection:
-        mandate = get_mandate(connection, request)
-        shown = _as_shown(connection, request, mandate)
-        groups = queries.bodies_on(connection, request.today, "group")
+    mandate = get_mandate(request.db, request)
+    shown = _as_shown(request, mandate)
+    groups = queries.bodies_on(request.db, request.today, "group")
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     stored = asdict(shown) | {"group": shown.group, "role": shown.role, "day": day}
     stored["born"] = date.fromisoformat(shown.birthday) if shown.birthday else None
@@ -175,9 +172,8 @@ def _apply(tx: Change, form: DelegateForm, shown: Delegate, delegate: Delegate) 
 def add_post(request: PageRequest) -> Response:
     """Give a post, in place of any other in that body."""
     form = PostForm(request.user.language, request.form or None)
-    with request.site.office.connect() as connection:
-        mandate = get_mandate(connection, request)
-        bodies = queries.body_kinds(connection, form.day.data or request.today)
+    mandate = get_mandate(request.db, request)
+    bodies = queries.body_kinds(request.db, form.day.data or request.today)
     form.body.choices = {name: name for name in sorted(bodies, key=text_key)}
     limit_days(form, request, mandate)
 
@@ -195,9 +191,8 @@ def add_post(request: PageRequest) -> Response:
 
 def move(request: PageRequest) -> Response:
     """End a post in one committee and give one in another, from the same day."""
-    with request.site.office.connect() as connection:
-        mandate = get_mandate(connection, request)
-        form = move_form(connection, request, mandate, request.form)
+    mandate = get_mandate(request.db, request)
+    form = move_form(request, mandate, request.form)
     query = request.query | {"mandate": str(mandate.id), "open": "move"}
     if not request.form:
         return request.redirect(f"{person_path(mandate.person)}?{urlencode(query)}#move")
@@ -227,9 +222,8 @@ def move(request: PageRequest) -> Response:
 def end_post(request: PageRequest) -> Response:
     """Show the form that ends one of a delegate's posts, or end it from the chosen day."""
     form = EndForm(request.user.language, request.form or None)
-    with request.site.office.connect() as connection:
-        mandate = get_mandate(connection, request)
-        posts = {held.id: held for held in queries.posts_during(connection, mandate)}
+    mandate = get_mandate(request.db, request)
+    posts = {held.id: held for held in queries.posts_during(request.db, mandate)}
     held = or_404(posts.get(parse_id(request.path["post"])))
     limit_days(form, request, held)
 
@@ -247,8 +241,7 @@ def end_post(request: PageRequest) -> Response:
 def leave(request: PageRequest) -> Response:
     """End a mandate from a day on, and close the delegate's account if that is asked for."""
     form = LeaveForm(request.user.language, request.form or None)
-    with request.site.office.connect() as connection:
-        mandate = get_mandate(connection, request)
+    mandate = get_mandate(request.db, request)
     limit_days(form, request, mandate)
     closing = request.form.get("close")
     if not (request.form and form.accepted()):
@@ -308,7 +301,7 @@ def get_mandate(connection: Connection, request: PageRequest) -> Mandate:
     return or_404(fetch_first(connection, Mandate, query))
 
 
-def _as_shown(connection: Connection, request: PageRequest, mandate: Mandate) -> Delegate:
+def _as_shown(request: PageRequest, mandate: Mandate) -> Delegate:
     """Return the delegate as of the day of the mandate that is nearest to today."""
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
-    return queries.delegates_on(connection, day)[mandate.person]
+    return queries.delegates_on(request.db, day)[mandate.person]

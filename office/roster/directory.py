@@ -59,8 +59,7 @@ def load_directory(request: PageRequest, day: date, *also: str) -> dict[str, Dir
             name=person.name, title=person.title, is_delegate=person.mandate
         )
     try:
-        with request.site.office.connect() as connection:
-            _add_office_data(connection, entries, day)
+        _add_office_data(request.db, entries, day)
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
     for account in known:

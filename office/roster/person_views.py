@@ -8,7 +8,7 @@ they or an administrator may change.
 import logging
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
@@ -44,9 +44,8 @@ def detail(
     """
     person = request.path["person"]
     try:
-        with request.site.office.connect() as connection:
-            context = _mandate_context(connection, request, person)
-            parted = list_partings(connection, person)
+        context = _mandate_context(request, person)
+        parted = list_partings(request.db, person)
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
         context, parted = {}, []
@@ -85,15 +84,13 @@ def detail(
     )
 
 
-def move_form(
-    connection: Connection, request: PageRequest, mandate: Mandate, data: dict[str, str]
-) -> MoveForm:
+def move_form(request: PageRequest, mandate: Mandate, data: dict[str, str]) -> MoveForm:
     """Return the form with the committees that a delegate can leave and join on its day."""
     form = MoveForm(request.user.language, data or None)
     form.first, form.last = mandate.first_day, mandate.last_day
     day = rules.clamp(form.day.data or request.today, form.first, form.last)
-    held = queries.delegates_on(connection, day)[mandate.person].committees
-    bodies = queries.body_kinds(connection, day)
+    held = queries.delegates_on(request.db, day)[mandate.person].committees
+    bodies = queries.body_kinds(request.db, day)
     committees = sorted((name for name in bodies if bodies[name] == "committee"), key=text_key)
     form.source.choices = {name: name for name in held}
     form.body.choices = {name: name for name in committees if [name] != held}
@@ -117,10 +114,10 @@ def _may_edit_contact(request: PageRequest, entry: DirectoryEntry, mandate: Mand
     return is_delegate and not protected_people(request, [entry.person])
 
 
-def _mandate_context(connection: Connection, request: PageRequest, person: str) -> dict[str, Any]:
+def _mandate_context(request: PageRequest, person: str) -> dict[str, Any]:
     """Return the template values of the requested mandate, or else of the last that has begun."""
     query = select(mandates).filter_by(person=person).order_by(mandates.c.first_day.desc())
-    theirs = fetch_all(connection, Mandate, query)
+    theirs = fetch_all(request.db, Mandate, query)
     if not theirs:
         return {}
     wanted = parse_id(request.query.get("mandate", ""))
@@ -131,11 +128,11 @@ def _mandate_context(connection: Connection, request: PageRequest, person: str) 
     return {
         "mandate": mandate,
         "other_mandates": [each for each in theirs if each != mandate],
-        "delegate": queries.delegates_on(connection, day)[person],
-        "term": queries.term_on(connection, mandate.first_day),
-        "posts": queries.posts_during(connection, mandate),
-        "suspensions": queries.suspensions_during(connection, mandate),
-        "details": fetch_all(connection, MandateDetail, dated),
-        "move_form": move_form(connection, request, mandate, {}),
-        "done": undoable(connection, request),
+        "delegate": queries.delegates_on(request.db, day)[person],
+        "term": queries.term_on(request.db, mandate.first_day),
+        "posts": queries.posts_during(request.db, mandate),
+        "suspensions": queries.suspensions_during(request.db, mandate),
+        "details": fetch_all(request.db, MandateDetail, dated),
+        "move_form": move_form(request, mandate, {}),
+        "done": undoable(request),
     }

@@ -28,11 +28,8 @@ from office.roster.tables import Mandate
 
 def edit(request: PageRequest) -> Response:
     """Suspend a delegate, or correct the suspension in the path."""
-    with request.site.office.connect() as connection:
-        mandate = _others_mandate(connection, request)
-        known = (
-            _get_suspension(connection, request, mandate) if "suspension" in request.path else None
-        )
+    mandate = _others_mandate(request.db, request)
+    known = _get_suspension(request.db, request, mandate) if "suspension" in request.path else None
     form = SuspensionForm(
         request.user.language, request.form or None, known and _form_values(known)
     )
@@ -54,9 +51,8 @@ def edit(request: PageRequest) -> Response:
 
 
 def reinstate(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        mandate = _others_mandate(connection, request)
-        known = _get_suspension(connection, request, mandate)
+    mandate = _others_mandate(request.db, request)
+    known = _get_suspension(request.db, request, mandate)
     form = ReinstateForm(request.user.language, request.form or None)
     form.first, form.last = known.first_day + ONE_DAY, mandate.last_day
     if not request.form:

@@ -186,13 +186,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the to-do for the hand-over, from when the new list is in until the accounts close."""
     if not request.user.may(KEEPERS):
         return
-    with request.site.office.connect() as connection:
-        change = term_change(connection, request.today)
-        if not (change and change.old and change.new):
-            return
-        is_ahead = change.day > request.today
-        if not (is_ahead or closable_leavers(connection, request, change)):
-            return
+    change = term_change(request.db, request.today)
+    if not (change and change.old and change.new):
+        return
+    is_ahead = change.day > request.today
+    if not (is_ahead or closable_leavers(request.db, request, change)):
+        return
     language = request.user.language
     yield Todo(
         title=text(language, "roster.end_todo"),

@@ -22,12 +22,11 @@ FIELDS = 5000
 
 def page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the leavers with the work that each holds, and the choices of who takes it over."""
-    with request.site.office.connect() as connection:
-        change = term_change(connection, request.today)
-        if change is None:
-            return request.redirect(PATH)
-        holders = list_holders(connection, request, change)
-        done = undoable(connection, request)
+    change = term_change(request.db, request.today)
+    if change is None:
+        return request.redirect(PATH)
+    holders = list_holders(request.db, request, change)
+    done = undoable(request)
     closed = {each.person for each in accounts.list_accounts(request.site.auth) if each.closed}
     lines = [line for each in holders for listing in each.listings for line in listing.lines]
     return render(

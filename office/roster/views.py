@@ -40,10 +40,10 @@ from office.roster.term_end import ends_a_term
 log = logging.getLogger(__name__)
 
 
-def undoable(connection: Connection, request: PageRequest) -> str:
+def undoable(request: PageRequest) -> str:
     """Return the key of the change that the URL offers to undo, or "" if it cannot be undone."""
     key = request.query.get("done", "")
-    return key if undoable_changes(connection, key, request.session.person) else ""
+    return key if undoable_changes(request.db, key, request.session.person) else ""
 
 
 def render_form(
@@ -114,18 +114,17 @@ def add_staff(request: PageRequest) -> Response:
 def _term_context(request: PageRequest) -> dict[str, Any]:
     """Return the template values of the term around the requested day."""
     day = requested_day(request)
-    with request.site.office.connect() as connection:
-        term = queries.nearest_term(connection, day)
-        return {
-            "term": term,
-            "shown": term.nearest(day) if term else day,
-            "terms": queries.list_terms(connection),
-            "moves": _moves(connection, term) if term else [],
-            "to_hand_over": bool(leavers(connection, request))
-            or ends_a_term(connection, request.today, date.max),
-            "done": undoable(connection, request),
-            "term_deleted": "term_deleted" in request.query,
-        }
+    term = queries.nearest_term(request.db, day)
+    return {
+        "term": term,
+        "shown": term.nearest(day) if term else day,
+        "terms": queries.list_terms(request.db),
+        "moves": _moves(request.db, term) if term else [],
+        "to_hand_over": bool(leavers(request.db, request))
+        or ends_a_term(request.db, request.today, date.max),
+        "done": undoable(request),
+        "term_deleted": "term_deleted" in request.query,
+    }
 
 
 def _moves(connection: Connection, term: Term) -> list[tuple[date, str, int, str]]:
@@ -147,9 +146,8 @@ def _moves(connection: Connection, term: Term) -> list[tuple[date, str, int, str
 
 def edit_term(request: PageRequest) -> Response:
     """Begin a term, or correct the one in the path."""
-    with request.site.office.connect() as connection:
-        stored = _get_term(connection, request) if request.path else None
-        obstacle = stored and find_obstacle(connection, request.site.sessions.schedule(), stored)
+    stored = _get_term(request.db, request) if request.path else None
+    obstacle = stored and find_obstacle(request.db, request.site.sessions.schedule(), stored)
     form = TermForm(
         request.user.language, request.form or None, structs.asdict(stored) if stored else None
     )

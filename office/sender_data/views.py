@@ -105,11 +105,10 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
     with change(request.site.office, request.acting_user, request.now) as tx:
         data_request, sender = _load(request, tx.connection)
         operations.log_look(tx, settings, sender)
-    with request.site.office.connect() as connection:
-        copy = queries.copy_of(connection, settings, sender)
-        note = data_requests.read_note(connection, settings, data_request.id)
-        form = _form(request, connection, is_sent=is_sent)
-        subject = subjects.load(connection, data_request.subject)
+    copy = queries.copy_of(request.db, settings, sender)
+    note = data_requests.read_note(request.db, settings, data_request.id)
+    form = _form(request, request.db, is_sent=is_sent)
+    subject = subjects.load(request.db, data_request.subject)
     if name := request.form.get("file"):
         content = viruses.scan_on_opening(settings, copy.file(name).read(settings))
         response = download(request, content, name)

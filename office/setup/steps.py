@@ -51,12 +51,11 @@ def _council_steps(request: PageRequest) -> list[SetupStep]:
     """Return the steps for the user's account, the profile, the delegates and the bodies."""
     account = accounts.find(request.site.auth, request.session.person)
     profile = current_profile()
-    with request.site.office.connect() as connection:
-        has_delegates = roster.has_delegates(connection)
-        term = roster.nearest_term(connection, request.today)
-        kinds = {"committee", *DEFAULT_KINDS}
-        bodies = roster.bodies_on(connection, request.today, *kinds)
-        unconfirmed = proposed_heads(connection, request.today)
+    has_delegates = roster.has_delegates(request.db)
+    term = roster.nearest_term(request.db, request.today)
+    kinds = {"committee", *DEFAULT_KINDS}
+    bodies = roster.bodies_on(request.db, request.today, *kinds)
+    unconfirmed = proposed_heads(request.db, request.today)
     has_bodies = {body.kind for body in bodies} == kinds and not unconfirmed
     return [
         SetupStep(

@@ -76,9 +76,8 @@ def show_form(request: PageRequest, error: UserError | None = None, done: int = 
     values |= {"phone": phone, "phone_status": phone_status(request)}
     values["ticked"] = {paper.row.id for paper in waiting if _is_ticked(request, paper)}
     values["user"] = request.form.get("user", "").strip()
-    with request.site.office.connect() as connection:
-        series = (paper.row.series for paper in waiting if paper.may_issue)
-        values |= {"unused": unused_series(connection, request, series), "sent": request.form}
+    series = (paper.row.series for paper in waiting if paper.may_issue)
+    values |= {"unused": unused_series(request.db, request, series), "sent": request.form}
     return page_with_token(
         request, "ask", issuing=request.user.path == ISSUE, refusal=error, **values
     )
@@ -167,9 +166,8 @@ def _numbers(request: PageRequest, waiting: list[SignablePaper]) -> dict[str, st
     """Return the first free number of each series in which a paper waits."""
     unnumbered = (paper for paper in waiting if paper.may_issue and not paper.row.number)
     series = dict.fromkeys(paper.row.series for paper in unnumbered)
-    with request.site.office.connect() as connection:
-        day = localtime(request.now).date()
-        return {entry: next_number(connection, entry, day).notation for entry in series}
+    day = localtime(request.now).date()
+    return {entry: next_number(request.db, entry, day).notation for entry in series}
 
 
 def _open_key(request: PageRequest, occasion: Occasion, signatures: int) -> Key:

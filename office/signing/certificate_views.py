@@ -20,10 +20,9 @@ CERTIFICATES = f"{PATH}/certificates"
 def index(request: PageRequest) -> Response:
     """List the user's own certificates, or for a clerk everybody's."""
     is_clerk = bool(request.user.roles & ISSUERS)
-    with request.site.office.connect() as connection:
-        recorded = fetch_all(
-            connection, RecordedCertificate, select(certificates).order_by(certificates.c.id.desc())
-        )
+    recorded = fetch_all(
+        request.db, RecordedCertificate, select(certificates).order_by(certificates.c.id.desc())
+    )
     shown = [
         certificate
         for certificate in recorded
@@ -55,5 +54,4 @@ def count_unconfirmed(request: PageRequest) -> int:
     """Count the certificates that wait for this user to confirm them."""
     if not request.user.roles & ISSUERS:
         return 0
-    with request.site.office.connect() as connection:
-        return connection.scalar(select(func.count()).where(~certificates.c.confirmed)) or 0
+    return request.db.scalar(select(func.count()).where(~certificates.c.confirmed)) or 0

@@ -77,8 +77,7 @@ def load_issuing(request: PageRequest, paper_id: int) -> Issuing | None:
         return None
     row = source.row
     editions = select(func.count()).where(outgoing.c.subject == row.subject)
-    with request.site.office.connect() as connection:
-        edition = connection.execute(editions.where(outgoing.c.id <= row.id)).scalar_one()
+    edition = request.db.execute(editions.where(outgoing.c.id <= row.id)).scalar_one()
     is_digital = not row.by_hand and not (entry and entry.in_ink)
     waiting = awaiting_signature(request) if signing else []
     issued, in_ink = row.state == State.ISSUED, needs_ink(request, row)
@@ -106,8 +105,7 @@ def load_chosen(
     It must match the condition `own`. Otherwise the paper with the id `default` is loaded.
     """
     query = select(outgoing.c.id).filter_by(id=parse_id(request.query.get("paper", ""))).where(own)
-    with request.site.office.connect() as connection:
-        paper_id = connection.scalar(query) or default
+    paper_id = request.db.scalar(query) or default
     return load_issuing(request, paper_id) if paper_id else None
 
 

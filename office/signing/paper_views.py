@@ -36,8 +36,7 @@ def for_signer(request: PageRequest) -> Response:
 
 def from_register(request: PageRequest) -> Response:
     """Open a paper for a reader of the register."""
-    with request.site.office.connect() as connection:
-        paper = get_paper(connection, request)
+    paper = get_paper(request.db, request)
     return _show(request, paper)
 
 

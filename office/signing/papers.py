@@ -118,14 +118,11 @@ def papers(
             outgoing.c.session.in_(led), outgoing.c.subject.startswith("proceedings:")
         )
     query = query.where(*not_withheld())
-    with request.site.office.connect() as connection:
-        found = fetch_all(
-            connection, OutgoingPaper, query.order_by(outgoing.c.id.desc()).limit(most)
-        )
-        if not found:
-            return []
-        of_papers = select(signers).where(signers.c.outgoing.in_(row.id for row in found))
-        all_signers = fetch_all(connection, PaperSigner, of_papers.order_by(signers.c.id))
+    found = fetch_all(request.db, OutgoingPaper, query.order_by(outgoing.c.id.desc()).limit(most))
+    if not found:
+        return []
+    of_papers = select(signers).where(signers.c.outgoing.in_(row.id for row in found))
+    all_signers = fetch_all(request.db, PaperSigner, of_papers.order_by(signers.c.id))
     return [paper for paper in _with_rights(request, found[::-1], all_signers) if paper.may_see]
 
 
@@ -200,8 +197,7 @@ def holder_of(request: PageRequest, paper: SignablePaper) -> Holder:
         return Holder(paper.turn.name, trial)
     council = outline.session.council if outline else ""
     if paper.seal != COUNCIL:
-        with request.site.office.connect() as connection:
-            issuer = get_issuer(connection, paper.seal, council or request.site.council())
+        issuer = get_issuer(request.db, paper.seal, council or request.site.council())
         return Holder(issuer.letterhead, trial)
     return Holder(
         request.site.auth.settings.signing_seal_name or council or request.site.council(), trial

@@ -19,11 +19,10 @@ from office.signing.tables import pictures
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the pictures that the user may change."""
-    with request.site.office.connect() as connection:
-        kept = {
-            kind: b64encode(signing_of(request).picture(connection, holder)).decode()
-            for kind, holder in _editable_pictures(request).items()
-        }
+    kept = {
+        kind: b64encode(signing_of(request).picture(request.db, holder)).decode()
+        for kind, holder in _editable_pictures(request).items()
+    }
     return page(request, "pictures", kept=kept, refusal=refusal)
 
 
@@ -52,6 +51,5 @@ def _editable_pictures(request: PageRequest) -> dict[str, str]:
     own = {"hand": picture_key(request.session.person)}
     if not request.user.roles & ISSUERS:
         return own
-    with request.site.office.connect() as connection:
-        seals = [SEAL, *map(seal_key, issuing_units(connection))]
+    seals = [SEAL, *map(seal_key, issuing_units(request.db))]
     return own | {seal: seal for seal in seals}

@@ -53,10 +53,9 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     query = (
         select(*outgoing.c["id", "state"]).filter_by(session=context.number).where(~hidden(request))
     )
-    with request.site.office.connect() as connection:
-        papers = connection.execute(
-            query.where(outgoing.c.state.in_(STANDING)).order_by(outgoing.c.id)
-        ).all()
+    papers = request.db.execute(
+        query.where(outgoing.c.state.in_(STANDING)).order_by(outgoing.c.id)
+    ).all()
     waiting = [paper for paper in papers if paper.state != State.ISSUED]
     on_paper = waiting and (not digital or waiting[0].state == State.NUMBERED)
     done = bool(papers) and not waiting

@@ -56,8 +56,7 @@ def _unsent(request: PageRequest, among: list[SignablePaper]) -> list[int]:
     """Return the ids of the issued papers that the user has yet to send, the oldest first."""
     ids = [paper.row.id for paper in among if paper.roles & ISSUERS]
     query = select(outgoing.c.id).where(outgoing.c.id.in_(ids), with_delivery(Delivery.UNSENT))
-    with request.site.office.connect() as connection:
-        return sorted(connection.scalars(query))
+    return sorted(request.db.scalars(query))
 
 
 def count(request: PageRequest) -> int:
@@ -132,6 +131,5 @@ def _show_report(request: PageRequest, name: str, pdf: bytes) -> Response:
     """Show the report on a PDF, with a warning if it is a paper of ours that was annulled."""
     report = apart(Report, check_pdf, pdf, request.site.auth.settings)
     query = select(outgoing.c.notation).filter_by(pdf=hash_chunks([pdf]), by_hand=False)
-    with request.site.office.connect() as connection:
-        annulled = connection.scalar(query.filter_by(state=State.ANNULLED))
+    annulled = request.db.scalar(query.filter_by(state=State.ANNULLED))
     return page(request, "check", report=report, name=name, annulled=annulled)

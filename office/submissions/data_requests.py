@@ -15,7 +15,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import Deadlines, load_deadlines
 from office.feedback.messages.jobs import post_message
 from office.kit.changes import Change
 from office.kit.formats import parse_id
@@ -174,7 +174,11 @@ def reply(tx: Change, settings: Settings, id: int) -> None:
 
 def extended_due(connection: Connection, data_request: DataRequest) -> date:
     """Return the deadline that an extension would set."""
-    return Deadlines(connection).due(f"{LIMITS[data_request.kind]}_extension", data_request.due).day
+    return (
+        load_deadlines(connection)
+        .due(f"{LIMITS[data_request.kind]}_extension", data_request.due)
+        .day
+    )
 
 
 def extend(tx: Change, settings: Settings, id: int, reason: str) -> None:
@@ -219,5 +223,4 @@ def _update_and_notify(
 
 def get_request(request: PageRequest) -> DataRequest:
     """Return the request that the page's path names."""
-    with request.site.office.connect() as connection:
-        return get(connection, parse_id(request.path["id"]))
+    return get(request.db, parse_id(request.path["id"]))

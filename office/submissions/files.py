@@ -53,8 +53,7 @@ def send_sealed(request: PageRequest, submission: int, file: int) -> Response:
     A photo is shown. A PDF is downloaded, because a stranger made it and nothing has cleaned it.
     """
     query = select(submission_files).filter_by(id=file, submission=submission)
-    with request.site.office.connect() as connection:
-        stored = or_404(fetch_first(connection, SubmissionFile, query))
+    stored = or_404(fetch_first(request.db, SubmissionFile, query))
     settings = request.site.auth.settings
     content = viruses.scan_on_opening(settings, read_sealed(settings, stored.file))
     name = f"tep-{stored.id}.{stored.type or 'bin'}"

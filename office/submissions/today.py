@@ -21,13 +21,11 @@ _TODOS = {
 
 
 def count_waiting(request: PageRequest) -> int:
-    with request.site.office.connect() as connection:
-        return connection.scalar(_WAITING) or 0
+    return request.db.scalar(_WAITING) or 0
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    with request.site.office.connect() as connection:
-        found = {key: connection.execute(query).one() for key, query in _TODOS.items()}
+    found = {key: request.db.execute(query).one() for key, query in _TODOS.items()}
     for key, (count, first, due) in found.items():
         if count:
             yield Todo(

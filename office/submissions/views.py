@@ -32,9 +32,8 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     query = select(erasure_requests).order_by(
         case((waiting, requests.due)).nulls_last(), case((waiting, requests.id), else_=-requests.id)
     )
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query)
-        found = subjects.load_all(connection, (row.subject for row in rows))
+    rows, paginator = paginate(request.db, request, query)
+    found = subjects.load_all(request.db, (row.subject for row in rows))
     return render(
         request,
         "submissions/list.html",
@@ -62,9 +61,8 @@ def enter(request: PageRequest) -> Response:
 
 def detail(request: PageRequest) -> Response:
     """Show a request. For a waiting erasure, preview what would be erased and what would stay."""
-    with request.site.office.connect() as connection:
-        data_request = data_requests.get(connection, parse_id(request.path["id"]))
-        subject = subjects.load(connection, data_request.subject)
+    data_request = data_requests.get(request.db, parse_id(request.path["id"]))
+    subject = subjects.load(request.db, data_request.subject)
     kept, obstacle, sections = data_request.kept, None, []
     if subject and data_request.state == State.WAITING:
         sections = load_sections(request, Slot.ERASURE, subject.name)
@@ -122,8 +120,7 @@ def reply(request: PageRequest) -> Response:
 def extend(request: PageRequest) -> Response:
     """Ask for a reason, then extend a request's deadline."""
     data_request, settings = get_request(request), request.site.auth.settings
-    with request.site.office.connect() as connection:
-        due = format_value(data_requests.extended_due(connection, data_request))
+    due = format_value(data_requests.extended_due(request.db, data_request))
     about = _title(request, data_request)
     if data_request.can_extend(request.today):
         about = text(request.user.language, "submissions.extend_to", request=about, day=due)

@@ -62,20 +62,19 @@ def counts_by_kind(connection: Connection) -> dict[str, int]:
 
 def overview(request: PageRequest, refusal: UserError | None = None) -> Response:
     settings, outcome = request.site.auth.settings, request.query.get("done", "")
-    with request.site.office.connect() as connection:
-        return render(
-            request,
-            "subscriptions/overview.html",
-            refusal=refusal,
-            outcome=outcome if outcome in OUTCOMES else "",
-            typed=request.form.get("address", ""),
-            channels=store.channels(connection, settings),
-            counts={channel: counts(connection, channel) for channel in Channel},
-            kinds=dict.fromkeys(Kind, 0) | counts_by_kind(connection),
-            form_url=settings.portal_url + store.PATH,
-            mail_held=is_mail_used_up(connection, settings, request.now, rules.DIGEST_MAIL_SHARE),
-            rules=rules,
-        )
+    return render(
+        request,
+        "subscriptions/overview.html",
+        refusal=refusal,
+        outcome=outcome if outcome in OUTCOMES else "",
+        typed=request.form.get("address", ""),
+        channels=store.channels(request.db, settings),
+        counts={channel: counts(request.db, channel) for channel in Channel},
+        kinds=dict.fromkeys(Kind, 0) | counts_by_kind(request.db),
+        form_url=settings.portal_url + store.PATH,
+        mail_held=is_mail_used_up(request.db, settings, request.now, rules.DIGEST_MAIL_SHARE),
+        rules=rules,
+    )
 
 
 def erase(request: PageRequest) -> Response:

@@ -5,7 +5,7 @@ supervision to the supervised bodies. Its annex, the outline, says what they mus
 locked while it is being signed and once it is issued.
 """
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -28,21 +28,20 @@ from office.supervision.tables import Supervision, bodies, members, supervisions
 OWN_TABLES = {table.name for table in (supervisions, members, bodies)}
 
 
-def action_summary(connection: Connection, request: PageRequest) -> ActionSummary | None:
+def action_summary(request: PageRequest) -> ActionSummary | None:
     """Return the user's last action for the undo strip, if it can still be undone."""
     action = request.query.get("done", "")
     return (
         ActionSummary(action, "changed", 1)
-        if undoable_changes(connection, action, request.session.person)
+        if undoable_changes(request.db, action, request.session.person)
         else None
     )
 
 
 def close(request: PageRequest) -> Response:
     """Close a supervision, with a reason if anything is undone. Its conclusion's tasks go on."""
-    with request.site.office.connect() as connection:
-        supervision = get_supervision(connection, request, managed_by(actor_of(request)))
-        ended = store.load_status(connection, request.today, supervision.id).all_ended
+    supervision = get_supervision(request.db, request, managed_by(actor_of(request)))
+    ended = store.load_status(request.db, request.today, supervision.id).all_ended
 
     def do(tx: Change, why: str) -> None:
         hooks.close(tx, supervision.id, why)

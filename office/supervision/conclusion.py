@@ -91,8 +91,7 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
 def _planned_visits(request: PageRequest, id: int) -> Iterator[Dependent]:
     """Yield the supervision's visits that are still to come."""
     query = select(visits).filter_by(supervision=id, state=State.OPEN).order_by(visits.c.day)
-    with request.site.office.connect() as connection:
-        planned = fetch_all(connection, FieldVisit, query.where(visits.c.day >= request.today))
+    planned = fetch_all(request.db, FieldVisit, query.where(visits.c.day >= request.today))
     for visit in planned:
         detail = text(request.user.language, "supervision.close_visit", day=format_value(visit.day))
         yield Dependent(visit.place, f"{PATH}/visits/{visit.id}", detail)
@@ -105,8 +104,7 @@ def _reports(request: PageRequest, subject: str, warning_key: str) -> Iterator[D
     `warning_key` and the user gets no choice about it.
     """
     query = select(tasks.c.id).filter_by(subject=subject).where(~store.HANDED_IN)
-    with request.site.office.connect() as connection:
-        owed = {f"{task_store.PATH}/{id}" for id in connection.scalars(query)}
+    owed = {f"{task_store.PATH}/{id}" for id in request.db.scalars(query)}
     warning = text(request.user.language, warning_key)
     for task in open_tasks(request, [subject]):
         yield (

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -56,12 +56,9 @@ class Member(NamedTuple):
 
 def edit(request: PageRequest) -> Response:
     """Show or save the members of a supervision's delegation."""
-    with request.site.office.connect() as connection:
-        supervision = get_supervision(connection, request, managed_by(actor_of(request)))
-        present = _members(delegation_of(connection, supervision.id))
-        offered = _candidates(connection, request) | {
-            member.person: member for member in present if member.person
-        }
+    supervision = get_supervision(request.db, request, managed_by(actor_of(request)))
+    present = _members(delegation_of(request.db, supervision.id))
+    offered = _candidates(request) | {member.person: member for member in present if member.person}
     store.check_open(supervision)
     error = None
     try:
@@ -89,16 +86,16 @@ def _line(guest: Member) -> str:
     return ", ".join(filter(None, (guest.name, guest.title)))
 
 
-def _candidates(connection: Connection, request: PageRequest) -> dict[str, Member]:
+def _candidates(request: PageRequest) -> dict[str, Member]:
     """Return the delegates and staff who may join. People of supervised bodies may not."""
     kinds = {"office", "delegation"} if for_delegation() else set(INSIDE_KINDS) - {"delegation"}
     inside = unit.c.kind.in_(kinds), post_in_force(request.today)
     query = select(post.c.person, post.c.title, unit.c.name).join_from(post, unit).where(*inside)
-    titles = {row.person: _line(Member("", *row[1:])) for row in connection.execute(query)}
-    for person in council_on(connection, request.site, request.today).people.values():
+    titles = {row.person: _line(Member("", *row[1:])) for row in request.db.execute(query)}
+    for person in council_on(request.db, request.site, request.today).people.values():
         if person.mandate and not for_delegation():
             titles[person.id] = post_in(person.title) or titles.get(person.id, "")
-    unable = find_unable(connection, request.site, Action.WORK, request.today)
+    unable = find_unable(request.db, request.site, Action.WORK, request.today)
     return {
         person: Member(person, account.name, titles.get(person, ""))
         for person, account in accounts_by_name(request).items()

@@ -8,7 +8,7 @@ from sqlalchemy import Connection, func, select
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.database.records import Record, fetch_all
 from office.kit.files.attachments import Attachments
@@ -62,39 +62,38 @@ class OwedReport(Record, frozen=True):
 
 def page(request: PageRequest) -> Response:
     """Show a supervision with its progress, papers, the bodies' reports, visits and tasks."""
-    with request.site.office.connect() as connection:
-        supervision, actor = get_supervision(connection, request), actor_of(request)
-        id = supervision.id
-        status = store.load_status(connection, request.today, id)
-        resolution = (
-            store.resolutions_by_key(connection).get(supervision.resolution)
-            if supervision.resolution
-            else None
-        )
-        is_planned = status.step in (Step.DELEGATION, Step.NOTICE) and not for_delegation()
-        values = {
-            "overlaps": is_planned
-            and Plans(connection, request).for_supervision(supervision, resolution),
-            "progress": StatusText(request.user.language, status),
-            "short_notice": store.short_notice(connection, status, request.user.language),
-            "dues": []
-            if supervision.closed_on
-            else replies_due(Deadlines(connection), status.issued),
-            "addressees": replies.addressees(connection, id),
-            "dossier": dossier_of(connection, supervision, request.today),
-            "editions": last_editions(connection, [paper_subject(id, kind) for kind in Kind]),
-            "leavers": [] if supervision.closed_on else leavers_in(connection, id, request.today),
-            "resolution": resolution,
-            "keeps": matches(connection, id, managed_by(actor)),
-            "works": matches(connection, id, worked_on_by(actor)),
-            "answers": _answers(connection, id),
-            "visits": overview(connection, request, id),
-            "given": _given(connection, id),
-            "done": action_summary(connection, request),
-            "reminded": "reminded" in request.query,
-            "answers_link": list_link(subject=outline_subject(id)),
-            "tasks_link": partial(list_link, subject=conclusion_subject(id)),
-        }
+    supervision, actor = get_supervision(request.db, request), actor_of(request)
+    id = supervision.id
+    status = store.load_status(request.db, request.today, id)
+    resolution = (
+        store.resolutions_by_key(request.db).get(supervision.resolution)
+        if supervision.resolution
+        else None
+    )
+    is_planned = status.step in (Step.DELEGATION, Step.NOTICE) and not for_delegation()
+    values = {
+        "overlaps": is_planned
+        and Plans(request.db, request).for_supervision(supervision, resolution),
+        "progress": StatusText(request.user.language, status),
+        "short_notice": store.short_notice(request.db, status, request.user.language),
+        "dues": []
+        if supervision.closed_on
+        else replies_due(load_deadlines(request.db), status.issued),
+        "addressees": replies.addressees(request.db, id),
+        "dossier": dossier_of(request.db, supervision, request.today),
+        "editions": last_editions(request.db, [paper_subject(id, kind) for kind in Kind]),
+        "leavers": [] if supervision.closed_on else leavers_in(request.db, id, request.today),
+        "resolution": resolution,
+        "keeps": matches(request.db, id, managed_by(actor)),
+        "works": matches(request.db, id, worked_on_by(actor)),
+        "answers": _answers(request.db, id),
+        "visits": overview(request, id),
+        "given": _given(request.db, id),
+        "done": action_summary(request),
+        "reminded": "reminded" in request.query,
+        "answers_link": list_link(subject=outline_subject(id)),
+        "tasks_link": partial(list_link, subject=conclusion_subject(id)),
+    }
     files = FILES.panel(request, supervision)
     return render(
         request,

@@ -14,7 +14,7 @@ from msgspec import Struct
 from sqlalchemy import Connection
 
 from hub.catalogue import text
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.tables.cells import format_value
 from office.official.document import Annex
 from office.paperwork.answers import decode_answers
@@ -176,7 +176,7 @@ class Dossier(Struct, frozen=True):
         """
         notice, due = self.papers.get(Kind.NOTICE), self.supervision.answers_due
         issued = notice.day if notice else None
-        usual = Deadlines(connection).due("supervision_answer", issued or self.today)
+        usual = load_deadlines(connection).due("supervision_answer", issued or self.today)
         key = "paper_by_working_days" if usual.rule.working else "paper_by_days"
         in_days = self.say(key, count=usual.rule.days)
         if due is None:

@@ -14,7 +14,7 @@ from sqlalchemy import Connection
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.changes import Change
 from office.kit.rights import actor_of, permitted
 from office.kit.subjects import PartKey
@@ -41,24 +41,23 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """
     part_key, actor = PartKey.parse(key), actor_of(request)
     id, name = part_key
-    with request.site.office.connect() as connection:
-        is_readable = matches(connection, id, permitted(actor, READ, supervisions))
-        if not is_readable or key != str(part_key) or name not in tuple(Kind):
-            return None
-        supervision, kind = store.load_supervision(connection, id), Kind(name)
-        dossier = dossier_of(connection, supervision, request.today)
-        if not (dossier.is_issued(kind) or matches(connection, id, worked_on_by(actor))):
-            return None
-        draft = dossier.draft(connection, kind)
-        if draft.issuer == own_issuer():  # else the heads of the committee or group sign for it
-            signers = tuple(_heads(request, dossier))
-            draft = replace(draft, signers=signers, signed_for=(own_leaders(),))
-        reword = partial(_reworded, request, dossier, kind)
-        draft = replace(draft, fields=fields_of(dossier, kind), reword=reword)
-        if supervision.closed_on or not matches(connection, id, managed_by(actor)):
-            return draft
-        notes = tuple(_notes(connection, request, dossier, kind))
-        links = tuple(_links(connection, dossier, kind))
+    is_readable = matches(request.db, id, permitted(actor, READ, supervisions))
+    if not is_readable or key != str(part_key) or name not in tuple(Kind):
+        return None
+    supervision, kind = store.load_supervision(request.db, id), Kind(name)
+    dossier = dossier_of(request.db, supervision, request.today)
+    if not (dossier.is_issued(kind) or matches(request.db, id, worked_on_by(actor))):
+        return None
+    draft = dossier.draft(request.db, kind)
+    if draft.issuer == own_issuer():  # else the heads of the committee or group sign for it
+        signers = tuple(_heads(request, dossier))
+        draft = replace(draft, signers=signers, signed_for=(own_leaders(),))
+    reword = partial(_reworded, request, dossier, kind)
+    draft = replace(draft, fields=fields_of(dossier, kind), reword=reword)
+    if supervision.closed_on or not matches(request.db, id, managed_by(actor)):
+        return draft
+    notes = tuple(_notes(request, dossier, kind))
+    links = tuple(_links(request.db, dossier, kind))
     return replace(
         draft,
         may_edit=not draft.settled,
@@ -72,19 +71,18 @@ def _reworded(
     request: PageRequest, dossier: Dossier, kind: Kind, values: Mapping[str, str]
 ) -> PaperDraft:
     """Return the draft as it would read with other values of the supervision's fields."""
-    with request.site.office.connect() as connection:
-        other = amended(connection, dossier, values)
-        if "answers_due" in values:
-            deadlines, language = Deadlines(connection), request.user.language
-            if error := too_little_time(
-                deadlines,
-                other.supervision.kind,
-                other.supervision.answers_due,
-                request.today,
-                language,
-            ):
-                raise error
-        return replace(other.draft(connection, kind), fields=fields_of(other, kind))
+    other = amended(request.db, dossier, values)
+    if "answers_due" in values:
+        deadlines, language = load_deadlines(request.db), request.user.language
+        if error := too_little_time(
+            deadlines,
+            other.supervision.kind,
+            other.supervision.answers_due,
+            request.today,
+            language,
+        ):
+            raise error
+    return replace(other.draft(request.db, kind), fields=fields_of(other, kind))
 
 
 def _heads(request: PageRequest, dossier: Dossier) -> Iterator[Signer]:
@@ -102,9 +100,7 @@ def _short_notice(connection: Connection, request: PageRequest, id: int) -> User
     return store.short_notice(connection, status, request.user.language)
 
 
-def _notes(
-    connection: Connection, request: PageRequest, dossier: Dossier, kind: Kind
-) -> Iterator[str]:
+def _notes(request: PageRequest, dossier: Dossier, kind: Kind) -> Iterator[str]:
     """Yield the hints and warnings that are shown beside a paper."""
     t, paper = partial(text, request.user.language), dossier.papers.get(kind)
     if kind is Kind.CONCLUSION and paper and paper.day and paper.outgoing:
@@ -114,7 +110,7 @@ def _notes(
     if kind in HINTS:
         yield t(HINTS[kind])
     if kind is Kind.NOTICE and (
-        error := _short_notice(connection, request, dossier.supervision.id)
+        error := _short_notice(request.db, request, dossier.supervision.id)
     ):
         yield t(error.reason, **error.values)
 

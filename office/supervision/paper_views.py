@@ -85,8 +85,7 @@ def record(request: PageRequest) -> Response:
             form.fields["day"].errors = [text(request.user.language, "supervision.day_to_come")]
         elif run_idempotent(request, save):
             return request.redirect(paper_path(subject_of(request)))
-    with request.site.office.connect() as connection:
-        supervision = _get_ready_dossier(connection, request, kind).supervision
+    supervision = _get_ready_dossier(request.db, request, kind).supervision
     return render(request, "supervision/issued.html", row=supervision, kind=kind, form=form)
 
 
@@ -101,8 +100,7 @@ def unrecord(request: PageRequest) -> Response:
             raise NotFound
         hooks.note_annulment(tx, dossier.supervision.id, kind, paper.notation)
 
-    with request.site.office.connect() as connection:
-        about = _get_dossier(connection, request).supervision.title
+    about = _get_dossier(request.db, request).supervision.title
     subjects = [subject_of(request)]
     return confirm_action(
         request, "supervision.unrecord", about, take_back, needs_reason=False, subjects=subjects
@@ -111,18 +109,15 @@ def unrecord(request: PageRequest) -> Response:
 
 def notice_of_task(request: PageRequest) -> Response:
     """Send the issued notice, or its correction, to a body that it asks for a report."""
-    with request.site.office.connect() as connection:
-        role = get_reports(request, connection).who.role
-        subject = Subject.parse(role.task.subject)
-        if subject.kind != Source.OUTLINE or role.lost or role.task.status == Status.WITHDRAWN:
-            raise NotFound
-        dossier = dossier_of(
-            connection, store.load_supervision(connection, subject.id), request.today
-        )
-        if not dossier.is_issued(Kind.NOTICE):
-            raise UserError("supervision.no_valid_notice")
-        paper = dossier.paper(connection, Kind.NOTICE, request.site.council())
-        edition = paper.edition and paper.edition.current
+    role = get_reports(request, request.db).who.role
+    subject = Subject.parse(role.task.subject)
+    if subject.kind != Source.OUTLINE or role.lost or role.task.status == Status.WITHDRAWN:
+        raise NotFound
+    dossier = dossier_of(request.db, store.load_supervision(request.db, subject.id), request.today)
+    if not dossier.is_issued(Kind.NOTICE):
+        raise UserError("supervision.no_valid_notice")
+    paper = dossier.paper(request.db, Kind.NOTICE, request.site.council())
+    edition = paper.edition and paper.edition.current
     name = f"{say('outgoing.type_notice')}.pdf"
     if edition and edition.pdf:
         return send_outbound(request, edition.pdf, name)

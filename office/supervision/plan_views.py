@@ -14,7 +14,7 @@ from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.changes import Change
 from office.kit.council.workspace import (
@@ -41,8 +41,7 @@ from office.supervision.time_limits import too_little_time
 
 def edit(request: PageRequest) -> Response:
     """Show or save the form of a new supervision, or of the one in the address."""
-    with request.site.office.connect() as connection:
-        supervision, form = _form(connection, request)
+    supervision, form = _form(request.db, request)
 
     def save(tx: Change) -> str | None:
         nonlocal form
@@ -118,7 +117,7 @@ def _leaves_too_little_time(connection: Connection, form: SupervisionForm, today
     kind = _overseer(connection, form)["kind"]
     earliest = typed["formed_on"] or min(today, typed["first_day"])
     if error := too_little_time(
-        Deadlines(connection), kind, typed["answers_due"], earliest, form.language
+        load_deadlines(connection), kind, typed["answers_due"], earliest, form.language
     ):
         field.errors = [text(form.language, error.reason, **error.values)]
     return error is not None

@@ -30,15 +30,12 @@ PARTS = (COUNCIL, "committee", "group", DELEGATE)
 def page(request: PageRequest) -> Response:
     """Show the supervisions of the year in the query."""
     year = _year(request)
-    with request.site.office.connect() as connection:
-        results = store.load_statuses(
-            connection, request.today, _of_year(year, request.today), in_workspace(supervisions)
-        )
-        kept = set(
-            connection.scalars(select(supervisions.c.id).where(managed_by(actor_of(request))))
-        )
-        basis = _basis(connection, year)
-        bodies = None if for_delegation() else overview(connection, request, year)
+    results = store.load_statuses(
+        request.db, request.today, _of_year(year, request.today), in_workspace(supervisions)
+    )
+    kept = set(request.db.scalars(select(supervisions.c.id).where(managed_by(actor_of(request)))))
+    basis = _basis(request.db, year)
+    bodies = None if for_delegation() else overview(request, year)
     every = [StatusText(request.user.language, status) for status in results]
     status_texts = [status_text for status_text in every if status_text.supervision.id in kept]
     values = {
@@ -113,8 +110,7 @@ def _basis_column() -> str:
 def edit(request: PageRequest) -> Response:
     """Show or save the form that cites the paper which adopted the year's programme."""
     year = _year(request)
-    with request.site.office.connect() as connection:
-        stored = {"basis": _basis(connection, year)}
+    stored = {"basis": _basis(request.db, year)}
     form = ProgrammeForm(request.user.language, request.form or None, stored)
 
     def save(tx: Change) -> bool:

@@ -25,7 +25,7 @@ from sqlalchemy import (
 )
 
 from hub.errors import UserError
-from office.deadlines.calculator import Deadlines, entered_before_upgrade
+from office.deadlines.calculator import entered_before_upgrade, load_deadlines
 from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all, fetch_first, fetch_one
@@ -129,7 +129,7 @@ def load_statuses(
     for name, by_id in _figures(connection, list(loaded), today).items():
         for id, value in by_id.items():
             known[id][name] = value
-    deadlines, older = Deadlines(connection), entered_before_upgrade(connection, supervisions)
+    deadlines, older = load_deadlines(connection), entered_before_upgrade(connection, supervisions)
     by = {id: notice_due(deadlines, loaded[id], predates_upgrade=id in older).day for id in loaded}
     return [
         SupervisionStatus(supervision=loaded[id], today=today, notice_by=by[id], **known[id])
@@ -147,7 +147,7 @@ def short_notice(
     """Return an error if the notice, as issued or issued today, gives too little time."""
     announced = announced_on(status.supervision, status.issued, status.today)
     return too_little_time(
-        Deadlines(connection),
+        load_deadlines(connection),
         status.supervision.kind,
         status.supervision.answers_due,
         announced,

@@ -72,8 +72,7 @@ def teams_with_leavers(request: PageRequest, day: str) -> list[TeamWithLeavers] 
         .where(has_left_council(members.c.person, date.fromisoformat(day)))
         .order_by(supervisions.c.id, members.c.id)
     )
-    with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+    rows = request.db.execute(query).all()
     teams = []
     for (id, title), group in groupby(rows, lambda row: row[:2]):
         gone = list(group)

@@ -31,8 +31,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     actor = actor_of(request)
     own = (supervisions.c.owner == actor.person) | in_delegation(actor, "head", "deputy")
     which = own, in_workspace(supervisions), managed_by(actor), supervisions.c.closed_on.is_(None)
-    with request.site.office.connect() as connection:
-        statuses = store.load_statuses(connection, request.today, *which)
+    statuses = store.load_statuses(request.db, request.today, *which)
     for status in statuses:
         status_text = StatusText(request.user.language, status)
         step = status_text.next

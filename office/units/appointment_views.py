@@ -42,14 +42,13 @@ class AppointmentContext(NamedTuple):
 
 def edit(kind: AppointmentKind, request: PageRequest) -> Response:
     """Show an appointment's form and history. A submitted form is shown with its errors."""
-    with request.site.office.connect() as connection:
-        opened = _load(connection, kind, request)
-        form, row = opened.form, opened.row
-        columns = [
-            ListColumn(field.name, field.key, getattr(field, "choices", {}))
-            for field in form.fields.values()
-        ]
-        story = format_history(connection, request, kind.table, row.id, columns) if row else []
+    opened = _load(request.db, kind, request)
+    form, row = opened.form, opened.row
+    columns = [
+        ListColumn(field.name, field.key, getattr(field, "choices", {}))
+        for field in form.fields.values()
+    ]
+    story = format_history(request, kind.table, row.id, columns) if row else []
     if request.form:
         form.accepted()
     values = {"what": kind.table.name, "story": story, "names": accounts.names(request.site.auth)}

@@ -24,11 +24,10 @@ from office.units.tables import mergers
 
 def page(request: PageRequest) -> Response:
     """Show the form, or what went over to the heir."""
-    with request.site.office.connect() as connection:
-        old = get_by_id(connection, Unit, request.path["id"])
-        form = _form(connection, request, old)
-        merger = unit_mergers.merger_of(connection, old.id)
-        by = history(connection, mergers, merger.id)[-1].actor if merger else ""
+    old = get_by_id(request.db, Unit, request.path["id"])
+    form = _form(request.db, request, old)
+    merger = unit_mergers.merger_of(request.db, old.id)
+    by = history(request.db, mergers, merger.id)[-1].actor if merger else ""
     done = {
         "moved": json.loads(merger.moved) if merger else {},
         "own": by == request.session.person,

@@ -38,22 +38,19 @@ def detail(request: PageRequest) -> Response:
     posts = select(post, holds).join(unit).order_by(holds.desc(), post.c.rank, post.c.id)
     deputies = select(deputy, (post_in_force(today) & deputy_in_force(today)).label("holds"))
     deputies = deputies.select_from(deputy.join(post).join(unit)).order_by(deputy.c.first_day)
-    with request.site.office.connect() as connection:
-        shown = require(
-            actor_of(request), SEE_UNIT, get_by_id(connection, Unit, request.path["id"])
-        )
-        values = {
-            "posts": fetch_all(connection, _ListedPost, posts.where(unit.c.id == shown.id)),
-            "deputies": fetch_all(connection, _ListedDeputy, deputies.where(unit.c.id == shown.id)),
-            "done": {
-                table.name: get_action_summary(connection, request, table)
-                for table in (unit, post, deputy)
-            },
-            "story": format_history(connection, request, unit, shown.id, UNITS.fields.values()),
-            "keeps": may(actor_of(request), KEEP, shown),
-            "names_deputy": partial(may, in_own_right(request), NAME_DEPUTY),
-            "mergers": mergers_of(connection, shown.id),
-            "sections": load_sections(request, Slot.UNIT, f"unit:{shown.id}"),
-            "people": accounts_by_name(request),
-        }
+    shown = require(actor_of(request), SEE_UNIT, get_by_id(request.db, Unit, request.path["id"]))
+    values = {
+        "posts": fetch_all(request.db, _ListedPost, posts.where(unit.c.id == shown.id)),
+        "deputies": fetch_all(request.db, _ListedDeputy, deputies.where(unit.c.id == shown.id)),
+        "done": {
+            table.name: get_action_summary(request.db, request, table)
+            for table in (unit, post, deputy)
+        },
+        "story": format_history(request, unit, shown.id, UNITS.fields.values()),
+        "keeps": may(actor_of(request), KEEP, shown),
+        "names_deputy": partial(may, in_own_right(request), NAME_DEPUTY),
+        "mergers": mergers_of(request.db, shown.id),
+        "sections": load_sections(request, Slot.UNIT, f"unit:{shown.id}"),
+        "people": accounts_by_name(request),
+    }
     return render(request, "units/unit.html", 200, unit=shown, today=today, **values)

@@ -37,12 +37,11 @@ def passed_to_user(request: PageRequest) -> dict[int, ColumnElement[bool]]:
 
 def own_questions(request: PageRequest) -> Response:
     """Show a delegate the questions that were passed to them."""
-    with request.site.office.connect() as connection:
-        groups = [
-            group
-            for number, condition in passed_to_user(request).items()
-            for group in queries.groups(connection, seal_of(request), number, condition)
-        ]
+    groups = [
+        group
+        for number, condition in passed_to_user(request).items()
+        for group in queries.groups(request.db, seal_of(request), number, condition)
+    ]
     return render(request, "voter_questions/own.html", groups=groups, describe=describe)
 
 
@@ -51,9 +50,8 @@ def for_desk(request: PageRequest) -> Response:
     session = parse_id(request.path["session"])
     if not request.user.roles_in(session) & AT_DESK:
         raise NotFound
-    with request.site.office.connect() as connection:
-        passed = questions.c.state == State.CHAIR
-        groups = queries.groups(connection, seal_of(request), session, passed)
+    passed = questions.c.state == State.CHAIR
+    groups = queries.groups(request.db, seal_of(request), session, passed)
     listed = [
         {"number": group.first.number, "text": group.wording, "voters": len(group.rows)}
         for group in groups

@@ -92,9 +92,8 @@ def _show(
     refusal: UserError | None = None,
 ) -> Response:
     """Render a group's page. After a `refusal`, show a colleague's texts beside the user's."""
-    with request.site.office.connect() as connection:
-        group = _get_group(connection, request, context)
-        seen = version(connection, questions, group.first.id)
+    group = _get_group(request.db, request, context)
+    seen = version(request.db, questions, group.first.id)
     first, seal = group.first, seal_of(request)
     stored = {
         "text": group.wording,
@@ -111,8 +110,7 @@ def _show(
     for state in (State.DELEGATE, State.WRITING, State.REJECTED):
         form.require_for(state)  # or their fields would be labelled as optional
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        codes = {row.id: current_code(connection, settings, row.id) for row in group.rows}
+    codes = {row.id: current_code(request.db, settings, row.id) for row in group.rows}
     return render(
         request,
         "voter_questions/question.html",

@@ -59,15 +59,14 @@ def _printout(request: PageRequest, context: SessionContext) -> Printout:
         "rejected": questions.c.state == State.REJECTED,
         "new": questions.c.state == State.NEW,
     }
-    with request.site.office.connect() as connection:
-        groups = queries.groups(connection, seal_of(request), number, counted["passed"])
-        figures = fact_lines(
-            (
-                t(f"voter_questions.sum_{key}"),
-                str(queries.count(connection, counted["received"], where)),
-            )
-            for key, where in counted.items()
+    groups = queries.groups(request.db, seal_of(request), number, counted["passed"])
+    figures = fact_lines(
+        (
+            t(f"voter_questions.sum_{key}"),
+            str(queries.count(request.db, counted["received"], where)),
         )
+        for key, where in counted.items()
+    )
     heads = ("number", "topic", "question", "voters", "state")
     rows = tuple(
         (

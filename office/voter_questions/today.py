@@ -51,8 +51,7 @@ def link_to_queue(request: PageRequest, subject: str) -> str | None:
 def _for_secretariat(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each session's unread questions, and for its owed answers."""
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        owed = connection.execute(OWED).all()
+    owed = request.db.execute(OWED).all()
     for session, state, count, due in owed:
         if request.user.roles_in(session) & RECORD_KEEPERS:
             yield Todo(
@@ -72,8 +71,7 @@ def _for_delegate(request: PageRequest) -> Iterator[Todo]:
     ]
     if not conditions:
         return
-    with request.site.office.connect() as connection:
-        count = queries.count(connection, or_(*conditions))
+    count = queries.count(request.db, or_(*conditions))
     if count:
         title = t("voter_questions.todo_own", count=count)
         yield Todo(title=title, path=OWN_PATH, act=t("voter_questions.see"))

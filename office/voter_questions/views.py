@@ -36,18 +36,15 @@ def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     view = request.query["view"] if request.query.get("view") in VIEWS else "new"
     number = context.number
-    with request.site.office.connect() as connection:
-        by_state = queries.count_groups(connection, number)
-        listed = questions.c.state.in_(VIEWS[view])
-        counts = {
-            name: sum(by_state.get(key, 0) for key in states) for name, states in VIEWS.items()
-        }
-        paginator = Paginator(request, counts[view], PAGE_SIZE)
-        groups = queries.groups(
-            connection, seal_of(request), number, listed, offset=paginator.offset, limit=PAGE_SIZE
-        )
-        until = queries.open_until(connection, number, request.today)
-        announced = queries.has_questioning(public.session(connection, number, request.now))
+    by_state = queries.count_groups(request.db, number)
+    listed = questions.c.state.in_(VIEWS[view])
+    counts = {name: sum(by_state.get(key, 0) for key in states) for name, states in VIEWS.items()}
+    paginator = Paginator(request, counts[view], PAGE_SIZE)
+    groups = queries.groups(
+        request.db, seal_of(request), number, listed, offset=paginator.offset, limit=PAGE_SIZE
+    )
+    until = queries.open_until(request.db, number, request.today)
+    announced = queries.has_questioning(public.session(request.db, number, request.now))
     return render(
         request,
         "voter_questions/queue.html",

@@ -11,8 +11,6 @@ key, and a placement says which meeting has it.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from sqlalchemy import Connection
-
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import first_day
@@ -111,9 +109,9 @@ def put_on_agenda(request: PageRequest, question: Question) -> None:
     Agenda.of(request, place.session).place(_matter(question))
 
 
-def referred_to(connection: Connection, request: PageRequest, session: int) -> list[Question]:
+def referred_to(request: PageRequest, session: int) -> list[Question]:
     """Return the questions that are to be asked at this meeting, on its agenda or not yet."""
-    referred = find(connection, visible(request), questions.c.stage == Stage.REFERRED)
+    referred = find(request.db, visible(request), questions.c.stage == Stage.REFERRED)
     places = next_meetings(request, referred)
     return [
         question
@@ -131,8 +129,7 @@ def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
     ]
     if not placed:
         return []
-    with request.site.office.connect() as connection:
-        found = find(connection, visible(request), questions.c.id.in_([id for id, _ in placed]))
+    found = find(request.db, visible(request), questions.c.id.in_([id for id, _ in placed]))
     return [
         (question, placement)
         for question in found
@@ -168,8 +165,7 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     """
     if not (bodies and bodies[0].startswith(f"{BodyKind.STANDING}:")):
         return []
-    with request.site.office.connect() as connection:
-        objected = find(connection, visible(request), questions.c.stage == Stage.OBJECTED)
+    objected = find(request.db, visible(request), questions.c.stage == Stage.OBJECTED)
     matters = [
         _matter(question)
         for question in reversed(objected)

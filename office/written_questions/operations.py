@@ -13,7 +13,7 @@ from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import Deadlines, load_deadlines
 from office.deadlines.rules import Due, rule_on
 from office.kit.changes import Change
 from office.kit.files.evidence import StoredFiles
@@ -146,7 +146,7 @@ def withdraw(tx: Change, question: Question, reason: str) -> None:
 
 def answer_due(connection: Connection, start: date) -> Due:
     """Return the deadline for an answer. The council's rules of session may set its days."""
-    deadlines = Deadlines(connection)
+    deadlines = load_deadlines(connection)
     rule = rule_on(deadlines.rules, "written_answer", start)
     if saved := saved_rules(connection, COUNCIL):
         rule = replace(rule, days=saved.settings.written_answer_days)

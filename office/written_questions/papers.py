@@ -27,17 +27,15 @@ def _load(request: PageRequest, subject: str) -> Question | None:
     """Return the question that a paper is about, or None if the user may not read it."""
     if not may(actor_of(request), READ, None):
         return None
-    with request.site.office.connect() as connection:
-        stored = question_of(connection, subject)
-        return stored and load(connection, request, stored.key)
+    stored = question_of(request.db, subject)
+    return stored and load(request.db, request, stored.key)
 
 
 def _recipient(request: PageRequest, question: Question, subject: str) -> Recipient:
     """Return the recipient whom a paper names. For an issued paper, it is the one of its day."""
-    with request.site.office.connect() as connection:
-        edition = last_editions(connection, [subject]).get(subject)
-        issued_on = edition.day if edition and edition.state == State.ISSUED else None
-        return Recipients(connection, issued_on or request.today).of(question)
+    edition = last_editions(request.db, [subject]).get(subject)
+    issued_on = edition.day if edition and edition.state == State.ISSUED else None
+    return Recipients(request.db, issued_on or request.today).of(question)
 
 
 def _copy_for(recipient: Recipient) -> tuple[str, ...]:
@@ -51,8 +49,7 @@ def _values(request: PageRequest, question: Question, recipient: Recipient) -> d
     if recipient.asker_left:
         key = "reader_delegate" if recipient.person else "reader_standing"
         reader = say(f"written_questions.{key}", name=recipient.name)
-    with request.site.office.connect() as connection:
-        days = answer_due(connection, localtime(request.now).date()).rule.days
+    days = answer_due(request.db, localtime(request.now).date()).rule.days
     return {
         "number": laws.SUPERVISION_GUIDE.number,
         "asker": question.asker,

@@ -19,7 +19,7 @@ from hub.meeting.outside import without_any_closed_period
 from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.tables import paper_items
 from office.kit.files.evidence import Evidence
 from office.kit.files.tables import AttachedFile
@@ -85,14 +85,14 @@ def find(connection: Connection, *conditions: ColumnElement[bool]) -> list[Quest
     return with_answers(connection, [question_from_row(row) for row in connection.execute(query)])
 
 
-def asked_by(connection: Connection, request: PageRequest) -> list[Question]:
+def asked_by(request: PageRequest) -> list[Question]:
     """Return a delegate's own questions, and those that they have taken over."""
     person = request.session.person
     theirs = (questions.c.person == person) | (questions.c.recipient == person)
-    found = find(connection, visible(request), theirs)
+    found = find(request.db, visible(request), theirs)
     if all(question.person == person for question in found):
         return found
-    recipients = Recipients(connection, request.today)
+    recipients = Recipients(request.db, request.today)
     return [asked for asked in found if person in (asked.person, recipients.of(asked).person)]
 
 
@@ -184,7 +184,7 @@ def of_meeting(connection: Connection, session: int, meeting: Meeting) -> Iterat
     meeting = without_any_closed_period(meeting)
     secret = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
     stored = {row.journal_id: row for row in find(connection, questions.c.session == session)}
-    deadlines = Deadlines(connection)
+    deadlines = load_deadlines(connection)
     for asked in meeting.questioning.questions.values():
         group = meeting.questioning.groups.get(asked.group or "")
         item = asked.item or (group and group.item) or ""

@@ -80,16 +80,16 @@ def submit(tx: Change, request: PageRequest, form: forms.QuestionForm) -> int:
 
 
 def step_form(
-    connection: Connection, request: PageRequest, question: Question, step: str, *, by_office: bool
+    request: PageRequest, question: Question, step: str, *, by_office: bool
 ) -> forms.DatedForm:
     """Build the form of a step, with its initial values and the range of its day."""
     if step == "edit":
-        return question_form(connection, request, question, by_office=by_office)
+        return question_form(request.db, request, question, by_office=by_office)
     if step == "recipient":
-        return _recipient_form(connection, request, question)
+        return _recipient_form(request, question)
     if step == "readdress":
         addressees = forms.AddresseeForm(request.user.language, request.form or None)
-        _offer_bodies(connection, request, addressees, question)
+        _offer_bodies(request.db, request, addressees, question)
         return addressees
     last = question.answers[-1] if question.answers else None
     stored: dict[str, Any] | None = None
@@ -112,11 +112,9 @@ def step_form(
     return form
 
 
-def _recipient_form(
-    connection: Connection, request: PageRequest, question: Question
-) -> forms.RecipientForm:
-    leaving = leaving_delegates(connection, request.today) - {question.recipient}
-    serving = delegates(connection, request).items()
+def _recipient_form(request: PageRequest, question: Question) -> forms.RecipientForm:
+    leaving = leaving_delegates(request.db, request.today) - {question.recipient}
+    serving = delegates(request.db, request).items()
     choices = {key: label for key, (_, label) in serving if key not in leaving}
     stored = {"recipient": question.recipient if question.recipient in choices else ""}
     form = forms.RecipientForm(request.user.language, request.form or None, stored)

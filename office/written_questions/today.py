@@ -30,8 +30,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
             waiting["remove"] = list(obsolete.values())
         wanted |= questions.c.stage.in_((Stage.SUBMITTED, Stage.OBJECTED, Stage.REFERRED))
         wanted |= MAY_BE_UNANSWERED
-    with request.site.office.connect() as connection:
-        found = find(connection, visible(request), wanted)
+    found = find(request.db, visible(request), wanted)
     places = next_meetings(request, found)
     for question in found:
         is_unread = question.stage_on(request.today) in (Stage.ANSWERED, Stage.UNANSWERED)

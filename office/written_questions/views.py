@@ -74,12 +74,11 @@ def _steps(request: PageRequest, question: Question, recipient: Recipient) -> li
 
 def index(request: PageRequest) -> Response:
     """Show the Office's list of questions, the newest first."""
-    with request.site.office.connect() as connection:
-        every = queries.find(connection, queries.visible(request))
-        sieve = Sieve(request, (_list_row(question, request.today) for question in every), TABS)
-        listed = sieve.items
-        owed = load_requests(connection, [question.request_key for question in listed])
-        recipients = Recipients(connection, request.today)
+    every = queries.find(request.db, queries.visible(request))
+    sieve = Sieve(request, (_list_row(question, request.today) for question in every), TABS)
+    listed = sieve.items
+    owed = load_requests(request.db, [question.request_key for question in listed])
+    recipients = Recipients(request.db, request.today)
     return render(
         request,
         "written_questions/list.html",
@@ -120,8 +119,7 @@ def new(request: PageRequest) -> Response:
             return request.redirect(f"{OWN_PATH if is_delegate else PATH}/{id}")
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        form = build(connection)
+    form = build(request.db)
     values = {"own": is_delegate, "question": None, "step": "send", "refusal": refusal}
     return render_form(request, form, "written_questions/question.html", **values)
 
@@ -130,20 +128,17 @@ def detail(
     request: PageRequest, form: DatedForm | None = None, refusal: UserError | None = None
 ) -> Response:
     """Show a question with its answers and papers, and with a step's form if one is given."""
-    with request.site.office.connect() as connection:
-        question = _get_question(connection, request)
-        recipient = Recipients(connection, request.today).of(question)
-        subjects = [
-            question.letter_subject,
-            *(answer.ruling_subject for answer in question.answers),
-        ]
-        values = {
-            "editions": last_editions(connection, subjects),
-            "owed": operations.current_request(connection, question),
-            "files": {
-                answer.id: queries.files_of(connection, answer) for answer in question.replies
-            },
-        }
+    question = _get_question(request.db, request)
+    recipient = Recipients(request.db, request.today).of(question)
+    subjects = [
+        question.letter_subject,
+        *(answer.ruling_subject for answer in question.answers),
+    ]
+    values = {
+        "editions": last_editions(request.db, subjects),
+        "owed": operations.current_request(request.db, question),
+        "files": {answer.id: queries.files_of(request.db, answer) for answer in question.replies},
+    }
     is_delegate = _is_delegate_page(request)
     keeps = not is_delegate and queries.keeps(request)
     meeting = question.session and request.site.sessions.meeting(question.session, FORM_TIMEOUT)
@@ -171,18 +166,15 @@ def detail(
 def take_step(request: PageRequest) -> Response:
     """Show or save the form of the step that the URL names."""
     step, origin = request.path["step"], request.user.path.rpartition("/")[0]
-    with request.site.office.connect() as connection:
-        question = _get_question(connection, request)
-        if request.form and is_resubmission(connection, request):
-            return request.redirect(origin)
-        recipient = Recipients(connection, request.today).of(question)
-        if step not in _steps(request, question, recipient):
-            or_404(step in ("edit", *steps.FORMS) or None)
-            moved_on = UserError("written_questions.moved_on")
-            return detail(request, refusal=moved_on) if request.form else request.redirect(origin)
-        form = steps.step_form(
-            connection, request, question, step, by_office=not _is_delegate_page(request)
-        )
+    question = _get_question(request.db, request)
+    if request.form and is_resubmission(request.db, request):
+        return request.redirect(origin)
+    recipient = Recipients(request.db, request.today).of(question)
+    if step not in _steps(request, question, recipient):
+        or_404(step in ("edit", *steps.FORMS) or None)
+        moved_on = UserError("written_questions.moved_on")
+        return detail(request, refusal=moved_on) if request.form else request.redirect(origin)
+    form = steps.step_form(request, question, step, by_office=not _is_delegate_page(request))
     try:
         if request.form and form.accepted():
             _save(request, question, step, form)
@@ -201,8 +193,7 @@ def _save(request: PageRequest, shown: Question, step: str, form: DatedForm) -> 
             raise unfit
     if step == "answer" and shown.session and not shown.answers:
         _note_received(request, shown.session, shown.journal_id, form)
-        with request.site.office.connect() as connection:
-            shown = _get_question(connection, request)
+        shown = _get_question(request.db, request)
 
     def work(tx: Change) -> bool:
         if _get_question(tx.connection, request) != shown:
@@ -228,8 +219,7 @@ def _note_received(request: PageRequest, session: int, question: str, form: Date
 
 def change_agenda(request: PageRequest) -> Response:
     """Put a question on its next meeting's agenda, or remove its obsolete items."""
-    with request.site.office.connect() as connection:
-        question = _get_question(connection, request)
+    question = _get_question(request.db, request)
     try:
         if "remove" in request.form:
             agenda.take_off_agenda(request, question)
@@ -242,9 +232,8 @@ def change_agenda(request: PageRequest) -> Response:
 
 def download_file(request: PageRequest) -> Response:
     """Send a file that is attached to one of the question's answers."""
-    with request.site.office.connect() as connection:
-        answers = _get_question(connection, request).replies
-        rows = [row for answer in answers for row in queries.files_of(connection, answer)]
+    answers = _get_question(request.db, request).replies
+    rows = [row for answer in answers for row in queries.files_of(request.db, answer)]
     return send_attachment(request, rows)
 
 
@@ -257,9 +246,8 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
         return None
     context = get_session(request)
     try:
-        with request.site.office.connect() as connection:
-            owed = list(queries.of_meeting(connection, context.number, context.meeting))
-            referred = agenda.referred_to(connection, request, context.number)
+        owed = list(queries.of_meeting(request.db, context.number, context.meeting))
+        referred = agenda.referred_to(request, context.number)
     except SQLAlchemyError:  # pages needed in a sitting must work without the office database
         return None
     values = {"questions": owed, "referred": referred, "today": request.today}

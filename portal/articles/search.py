@@ -11,8 +11,7 @@ KINDS = {"news": "articles.news", "page": "articles.page"}
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
     """Yield a search entry for each public news article and each information page."""
-    with request.office.connect() as connection:
-        news, pages = articles(connection, request.now), standing_pages(connection, request.now)
+    news, pages = articles(request.db, request.now), standing_pages(request.db, request.now)
     for article in news:
         about, text = (
             request.t(f"news.category_{article.category}"),

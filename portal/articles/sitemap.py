@@ -21,9 +21,8 @@ NOT_FOR_ROBOTS = ("/search", "/choose", "/look-up?", "/sent", "/subscribe", "/za
 def sitemap(request: PortalRequest) -> Response:
     """Serve the XML sitemap, without personal pages and those of modules that are off."""
     paths = dict.fromkeys(path.partition("#")[0] for path in _paths(request))
-    with request.office.connect() as connection:
-        if not has_commune_portals(connection):
-            del paths[COMMUNES]
+    if not has_commune_portals(request.db):
+        del paths[COMMUNES]
     listed = [path for path in paths if link_on(path) and not path.startswith(NOT_FOR_ROBOTS)]
     urls = (request.settings.portal_url + quote(path, safe="/?=&%") for path in listed[:LIMIT])
     return Response(

@@ -5,5 +5,4 @@ from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> list[Article]:
-    with request.office.connect() as connection:
-        return articles(connection, request.now, 3)
+    return articles(request.db, request.now, 3)

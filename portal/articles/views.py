@@ -28,8 +28,7 @@ PHOTO_HEADERS = {"cache-control": "no-cache", "cross-origin-resource-policy": "c
 
 def news(request: PortalRequest) -> Response:
     """List the public news, of one category if the query names it."""
-    with request.office.connect() as connection:
-        every = public.articles(connection, request.now)
+    every = public.articles(request.db, request.now)
     category, used = request.query.get("category", ""), {article.category for article in every}
     truthy_or_404(category in ("", *CATEGORIES))
     return render_page(
@@ -43,8 +42,7 @@ def news(request: PortalRequest) -> Response:
 
 def pages(request: PortalRequest) -> Response:
     """List the standing pages."""
-    with request.office.connect() as connection:
-        found = public.standing_pages(connection, request.now)
+    found = public.standing_pages(request.db, request.now)
     return render_page(request, "articles/pages.html", pages=found)
 
 
@@ -53,13 +51,12 @@ def article(kind: str, request: PortalRequest) -> Response:
 
     The page about receiving citizens also lists the next reception days.
     """
-    with request.office.connect() as connection:
-        found = or_404(public.article(connection, kind, request.path["slug"], request.now))
-        if found.slug != request.path["slug"]:
-            return RedirectResponse(found.path, 302)
-        latest = public.articles(connection, request.now, OTHER_NEWS + 1) if kind == NEWS else []
-        has_days = (kind, found.key) == (PAGES, RECEPTION)
-        meetings = meetings_not_over(connection, request.now) if has_days else []
+    found = or_404(public.article(request.db, kind, request.path["slug"], request.now))
+    if found.slug != request.path["slug"]:
+        return RedirectResponse(found.path, 302)
+    latest = public.articles(request.db, request.now, OTHER_NEWS + 1) if kind == NEWS else []
+    has_days = (kind, found.key) == (PAGES, RECEPTION)
+    meetings = meetings_not_over(request.db, request.now) if has_days else []
     days = [day for day in meetings if day.kind == "reception" and not day.cancelled]
     return render_page(
         request,
@@ -73,8 +70,7 @@ def article(kind: str, request: PortalRequest) -> Response:
 
 def photo(kind: str, request: PortalRequest) -> Response:
     """Serve a file only while the public version of its article shows it."""
-    with request.office.connect() as connection:
-        found = or_404(public.article(connection, kind, request.path["key"], request.now))
+    found = or_404(public.article(request.db, kind, request.path["key"], request.now))
     file = request.path["file"]
     truthy_or_404(any(file in (photo.file, photo.small) for photo in found.photos))
     content = read_stored_file(request.settings, file)

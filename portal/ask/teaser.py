@@ -11,6 +11,5 @@ def teaser(request: PortalRequest) -> Session | None:
 
     Also return None during a sitting, when the home page's live section has the invitation.
     """
-    with request.office.connect() as connection:
-        session = open_session(connection, request.now)
+    session = open_session(request.db, request.now)
     return session if session and not get_live_view(request).under_way else None

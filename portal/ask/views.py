@@ -17,8 +17,7 @@ from portal.receipts.rendering import receipt
 
 def start(request: PortalRequest, refusal: UserError | None = None) -> Response:
     """Show the question form, with the error if a submission was refused."""
-    with request.office.connect() as connection:
-        session = open_session(connection, request.now)
+    session = open_session(request.db, request.now)
     return render_page(
         request,
         "ask/form.html",

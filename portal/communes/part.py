@@ -16,8 +16,7 @@ LONGEST_QUERY = 100
 
 def page(request: PortalRequest) -> Response:
     """List the communes' portals, narrowed by the search. Answer 404 if there are none at all."""
-    with request.office.connect() as connection:
-        portals = commune_portals(connection)
+    portals = commune_portals(request.db)
     if not portals:
         raise NotFound
     typed = request.query.get("q", "").strip()[:LONGEST_QUERY]

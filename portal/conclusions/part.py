@@ -13,8 +13,7 @@ from portal.kit.requests import PortalRequest
 
 
 def index(request: PortalRequest) -> Response:
-    with request.office.connect() as connection:
-        conclusions = public.conclusions(connection, request.now)
+    conclusions = public.conclusions(request.db, request.now)
     return render_page(request, "conclusions/every.html", paged=Paged(request, conclusions))
 
 
@@ -22,10 +21,9 @@ def show(request: PortalRequest) -> Response:
     """Show a conclusion, in an earlier version if `?version=` names one."""
     key = request.path["key"]
     version = parse_id(request.query.get("version", ""))
-    with request.office.connect() as connection:
-        conclusion = or_404(public.conclusion(connection, key, request.now, version))
-        examined = resolution(connection, conclusion.resolution, request.now)
-        versions = public.versions(connection, key, request.now)
+    conclusion = or_404(public.conclusion(request.db, key, request.now, version))
+    examined = resolution(request.db, conclusion.resolution, request.now)
+    versions = public.versions(request.db, key, request.now)
     return render_page(
         request,
         "conclusions/one.html",

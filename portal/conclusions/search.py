@@ -8,8 +8,7 @@ from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    with request.office.connect() as connection:
-        published = conclusions(connection, request.now)
+    published = conclusions(request.db, request.now)
     for conclusion in published:
         yield Entry(
             "conclusion",

@@ -29,13 +29,12 @@ from portal.receipts.rendering import receipt
 
 def start(request: PortalRequest) -> Response:
     """Show the ways of contacting the council that are open at the moment."""
-    with request.office.connect() as connection:
-        values = {
-            "taking": takes_submissions(connection),
-            "messages": takes_messages(connection),
-            "questions": open_session(connection, request.now) is not None,
-            "reception": reception(connection, request.language, request.now),
-        }
+    values = {
+        "taking": takes_submissions(request.db),
+        "messages": takes_messages(request.db),
+        "questions": open_session(request.db, request.now) is not None,
+        "reception": reception(request.db, request.language, request.now),
+    }
     return render_page(request, "contact/start.html", 200, **values)
 
 
@@ -45,12 +44,11 @@ def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> 
     While submissions are switched off, the page says how to write on paper and keeps what was
     typed.
     """
-    with request.office.connect() as connection:
-        values = {
-            "taking": takes_submissions(connection),
-            "communes": commune_names(connection),
-            "reception": reception(connection, request.language, request.now),
-        }
+    values = {
+        "taking": takes_submissions(request.db),
+        "communes": commune_names(request.db),
+        "reception": reception(request.db, request.language, request.now),
+    }
     values |= {"kind": kind, "track": TRACKS[TRACK_OF[kind]], "key": form_key(request)}
     status = status_of(error) if error else 200
     return render_page(request, "contact/form.html", status, refusal=error, **values)
@@ -81,8 +79,7 @@ def _read(request: PortalRequest, kind: Kind) -> Content:
 
     The kind is among the details, so that a form sent again as another kind counts as new.
     """
-    with request.office.connect() as connection:
-        communes = commune_names(connection)
+    communes = commune_names(request.db)
     chosen = next(iter(communes)) if len(communes) == 1 else parse_id(request.form.get("place", ""))
     content = read_content(request, MAX_TEXT, kind=kind, place=communes.get(chosen, ""))
     if kind in (Kind.COMPLAINT, Kind.DENUNCIATION):

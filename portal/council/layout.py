@@ -63,10 +63,9 @@ def render_page(
     Besides the values of `render`, the template gets `look`, `frame` (titles and menus), and the
     formatters `written` (a value), `weekday` and `word_result` (a vote's result).
     """
-    with request.office.connect() as connection:
-        state = last_layout_state[request.portal] = LayoutState(
-            look_of(connection), takes_reports(connection), has_commune_portals(connection)
-        )
+    state = last_layout_state[request.portal] = LayoutState(
+        look_of(request.db), takes_reports(request.db), has_commune_portals(request.db)
+    )
     return render_in_layout(request, template, status, state, values)
 
 

@@ -11,8 +11,7 @@ from portal.kit.requests import PortalRequest
 
 
 def emblem(request: PortalRequest) -> Response:
-    with request.office.connect() as connection:
-        digest = look_of(connection).emblem
+    digest = look_of(request.db).emblem
     if not digest:
         raise NotFound
     headers = {"cache-control": "max-age=86400"}  # links to it include its digest

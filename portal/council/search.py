@@ -19,8 +19,7 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
     for path, label in PAGES.items():
         about = request.t(ABOUT[path]) if path in ABOUT else ""
         yield Entry("section", request.t(label), path, about)
-    with request.office.connect() as connection:
-        look = look_of(connection)
+    look = look_of(request.db)
     yield Entry("section", request.t("council.accessibility"), "/accessibility")
     if contact := joined(look.address, look.phone, look.email):
         yield Entry("section", request.t("council.contact"), "/#contact", contact)

@@ -4,7 +4,6 @@ from functools import partial
 from math import ceil
 
 from msgspec import json
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -19,16 +18,15 @@ from portal.kit.requests import PortalRequest
 
 def _answer(operation: Operation, request: PortalRequest) -> Response:
     """Check the key and the arguments, and answer an operation as JSON."""
-    with request.office.connect() as connection:
-        _require_key(request, connection)
-        # A misspelt argument would give the figures of another period.
-        known = [
-            argument for argument in operation.arguments if f"{{{argument}}}" not in operation.path
-        ]
-        if unknown := request.query.keys() - known:
-            named = {"name": min(unknown)[:40], "known": ", ".join(known) or "–"}
-            raise UserError("data_api.unknown_argument", **named)
-        return _json(operation.read(request, connection))
+    _require_key(request)
+    # A misspelt argument would give the figures of another period.
+    known = [
+        argument for argument in operation.arguments if f"{{{argument}}}" not in operation.path
+    ]
+    if unknown := request.query.keys() - known:
+        named = {"name": min(unknown)[:40], "known": ", ".join(known) or "–"}
+        raise UserError("data_api.unknown_argument", **named)
+    return _json(operation.read(request, request.db))
 
 
 def _refusing(request: PortalRequest, error: UserError) -> Response:
@@ -45,13 +43,13 @@ def _not_found(_: PortalRequest) -> Response:
     raise UserError("data_api.not_found")
 
 
-def _require_key(request: PortalRequest, connection: Connection) -> None:
+def _require_key(request: PortalRequest) -> None:
     """Refuse a request without a valid key, or beyond its key's hourly limit.
 
     A key in the address would end up in logs, so only headers count.
     """
     bearer = request.headers.get("authorization", "").rpartition(" ")[2]
-    key = keys.find_valid(connection, request.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
+    key = keys.find_valid(request.db, request.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
     if key is None:
         raise UserError("data_api.no_key")
     try:

@@ -21,8 +21,7 @@ from portal.sessions.delegate_search import LONGEST
 
 
 def upcoming_meetings(request: PortalRequest) -> list[Meeting]:
-    with request.office.connect() as connection:
-        return public.meetings_not_over(connection, request.now)
+    return public.meetings_not_over(request.db, request.now)
 
 
 def attended_by(delegate: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:
@@ -33,8 +32,7 @@ def attended_by(delegate: Delegate, meetings: Iterable[Meeting]) -> list[Meeting
 def index(request: PortalRequest) -> Response:
     """List the coming meetings, narrowed to a commune, venue or host if one is typed."""
     raw_value = request.query.get("place", "").strip()[:LONGEST]
-    with request.office.connect() as connection:
-        meant = public.communes_meant(connection, raw_value, request.today)
+    meant = public.communes_meant(request.db, raw_value, request.today)
     rows = [
         meeting
         for meeting in upcoming_meetings(request)
@@ -65,11 +63,9 @@ def calendar(request: PortalRequest) -> Response:
 
 def as_file(request: PortalRequest, meetings: Iterable[Meeting], name: str) -> Response:
     """Return some meetings as an iCalendar download."""
-    with request.office.connect() as connection:
-        content = calendars.meetings(PublicData(request, connection), name, meetings)
+    content = calendars.meetings(PublicData(request, request.db), name, meetings)
     return file_response(content, f"{name}.ics")
 
 
 def _get_meeting(request: PortalRequest, version: int = 0) -> Meeting:
-    with request.office.connect() as connection:
-        return truthy_or_404(public.meeting(connection, request.path["key"], request.now, version))
+    return truthy_or_404(public.meeting(request.db, request.path["key"], request.now, version))

@@ -16,8 +16,7 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
         yield Entry(
             "delegate", delegate.name, delegate.path, about, ", ".join(delegate.constituency)
         )
-    with request.office.connect() as connection:
-        published = meetings(connection, request.now)
+    published = meetings(request.db, request.now)
     for meeting in published:
         cancelled = request.t("delegates.cancelled") if meeting.cancelled else ""
         moved = request.t("feeds.moved") if meeting.moved else ""

@@ -70,8 +70,7 @@ def show(request: PortalRequest) -> Response:
         for question in session.questions
         if question.delegate == delegate.key
     }
-    with request.office.connect() as connection:
-        followed, writable = promises(connection, request.now), takes_messages(connection)
+    followed, writable = promises(request.db, request.now), takes_messages(request.db)
     return render_with_helpers(
         request,
         "delegates/delegate.html",
@@ -106,5 +105,4 @@ def _get_delegate(request: PortalRequest) -> Delegate:
 
 
 def _term(request: PortalRequest) -> str:
-    with request.office.connect() as connection:
-        return current_term(connection, request.now)
+    return current_term(request.db, request.now)

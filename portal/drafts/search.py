@@ -9,15 +9,14 @@ KINDS = {"draft": "drafts.kind"}
 
 
 def entries(request: PortalRequest) -> list[Entry]:
-    with request.office.connect() as connection:
-        return [
-            Entry(
-                "draft",
-                consultation.title,
-                consultation.path,
-                about=consultation.drafter,
-                text=" ".join(piece.text for piece in pieces_of(connection, consultation.id)),
-                day=consultation.opens,
-            )
-            for consultation in listed(connection)
-        ]
+    return [
+        Entry(
+            "draft",
+            consultation.title,
+            consultation.path,
+            about=consultation.drafter,
+            text=" ".join(piece.text for piece in pieces_of(request.db, consultation.id)),
+            day=consultation.opens,
+        )
+        for consultation in listed(request.db)
+    ]

@@ -6,5 +6,4 @@ from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> list[Consultation]:
-    with request.office.connect() as connection:
-        return open_on(connection, request.today)[:3]
+    return open_on(request.db, request.today)[:3]

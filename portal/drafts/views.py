@@ -7,7 +7,6 @@ kept, renumbered, changed or dropped there.
 
 from functools import partial
 
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -32,8 +31,7 @@ from portal.receipts.rendering import receipt
 
 def index(request: PortalRequest) -> Response:
     """List the drafts that still take comments, and a page of the past ones."""
-    with request.office.connect() as connection:
-        listed = public.listed(connection)
+    listed = public.listed(request.db)
     current = [entry for entry in listed[::-1] if entry.closes >= request.today]
     past = Paged(request, [entry for entry in listed if entry.closes < request.today])
     return _page(request, "index", current=current, past=past)
@@ -41,14 +39,13 @@ def index(request: PortalRequest) -> Response:
 
 def draft(request: PortalRequest) -> Response:
     """Show a draft's parts with their numbers of comments, and the outcome if there is one."""
-    with request.office.connect() as connection:
-        consultation = _get_consultation(connection, request)
-        parts = queries.parts_of(connection, consultation.id)
-        outcome = Outcomes(connection, request.now).of(consultation)
-        counts, files = (
-            public.comment_counts(connection, consultation.id),
-            queries.summary_of(connection, consultation),
-        )
+    consultation = _get_consultation(request)
+    parts = queries.parts_of(request.db, consultation.id)
+    outcome = Outcomes(request.db, request.now).of(consultation)
+    counts, files = (
+        public.comment_counts(request.db, consultation.id),
+        queries.summary_of(request.db, consultation),
+    )
     fates = outcome.fates(parts) if outcome else {}
     return _page(
         request,
@@ -64,12 +61,11 @@ def draft(request: PortalRequest) -> Response:
 
 def article(request: PortalRequest) -> Response:
     """Show one part of a draft with its comments, and what became of it."""
-    with request.office.connect() as connection:
-        consultation = _get_consultation(connection, request)
-        parts = queries.parts_of(connection, consultation.id)
-        part = or_404(queries.by_key(parts).get(request.path["part"]))
-        paged = Paged(request, public.comments_on(connection, consultation.id, part.key))
-        outcome = Outcomes(connection, request.now).of(consultation)
+    consultation = _get_consultation(request)
+    parts = queries.parts_of(request.db, consultation.id)
+    part = or_404(queries.by_key(parts).get(request.path["part"]))
+    paged = Paged(request, public.comments_on(request.db, consultation.id, part.key))
+    outcome = Outcomes(request.db, request.now).of(consultation)
     fate = outcome.fates(parts).get(part.key) if outcome else None
     return _page(
         request, "article", it=consultation, part=part, paged=paged, outcome=outcome, fate=fate
@@ -106,22 +102,20 @@ def send(request: PortalRequest) -> Response:
 
 def summary(kind: str, request: PortalRequest) -> Response:
     """Send the published summary of comments as a PDF or a Word file."""
-    with request.office.connect() as connection:
-        files = or_404(queries.summary_of(connection, _get_consultation(connection, request)))
+    files = or_404(queries.summary_of(request.db, _get_consultation(request)))
     digest = files.source if kind == "pdf" else files.docx
     assert digest is not None  # both files are stored when the summary is published
     content = outbound_content(request.office, request.settings, digest)
     return file_response(content, f"{FILE_NAME}.{kind}", inline=kind == "pdf")
 
 
-def _get_consultation(connection: Connection, request: PortalRequest) -> Consultation:
-    return or_404(public.consultation(connection, parse_id(request.path["id"])))
+def _get_consultation(request: PortalRequest) -> Consultation:
+    return or_404(public.consultation(request.db, parse_id(request.path["id"])))
 
 
 def _get_part(request: PortalRequest) -> tuple[Consultation, Part]:
-    with request.office.connect() as connection:
-        consultation = _get_consultation(connection, request)
-        parts = queries.by_key(queries.parts_of(connection, consultation.id))
+    consultation = _get_consultation(request)
+    parts = queries.by_key(queries.parts_of(request.db, consultation.id))
     return consultation, or_404(parts.get(request.path["part"]))
 
 

@@ -58,8 +58,7 @@ def find_answers(request: PortalRequest, question: Question, *, only_acts: bool 
     if matches is None and not exact:
         raise UserError("kit.busy")
     passages = [match.passage for match in matches or () if match.passage]
-    with request.office.connect() as connection:
-        loaded = load_provisions(connection, passages, request.today)
+    loaded = load_provisions(request.db, passages, request.today)
     ranked = {
         found.entry: loaded.get(found.passage) if found.passage else None for found in matches or ()
     }

@@ -50,8 +50,7 @@ class Index:
         if not self._lock.acquire(timeout=WAIT_SECONDS):
             raise UserError("kit.busy")
         try:
-            with request.office.connect() as connection:
-                current = stamp(connection, request.now), request.now // FRESH
+            current = stamp(request.db, request.now), request.now // FRESH
             if current != self._stamp:
                 self._terms, self._stamp = self._read(request), current
             return self._terms

@@ -14,7 +14,7 @@ from db.engine import write
 from hub.errors import UserError
 from hub.web.typed_text import within
 from office.citizen_inbox.receipts import checked_case, reader_of_report
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback import additions, answers, dispatch, identity, store
 from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
 from office.feedback.links import find_key_holder, key_in
@@ -34,9 +34,8 @@ ACTS_AN_HOUR = 120  # from one address
 def act(request: PortalRequest) -> Response:
     """Run the action that a reporter's form names. Without one, show the reporter's own page."""
     key, action = key_in(request.form.get("key", "")), request.form.get("act", "")
-    with request.office.connect() as connection:
-        case = get_case(connection, request.path["code"])
-        reporter = find_key_holder(connection, identity.key_of(request.settings), case.id, key)
+    case = get_case(request.db, request.path["code"])
+    reporter = find_key_holder(request.db, identity.key_of(request.settings), case.id, key)
     if reporter is None:
         return case_page(request, case, ViewerKind.PUBLIC, UserError("following.wrong_key"))
     if action in ("zalo_agree", "zalo_stop"):
@@ -63,8 +62,7 @@ def _add(request: PortalRequest, reporter: Reporter, key: str) -> Response:
     try:
         request.limit("acting", ACTS_AN_HOUR)
         if request.photos:  # or a refused photo would still fill the disk
-            with request.office.connect() as connection:
-                additions.check_can_add(connection, case_id)
+            additions.check_can_add(request.db, case_id)
         photos = _store_photos(request)
         with change(request.office, CITIZEN, request.now) as tx:
             additions.add(tx, case_id, request.form.get("words", ""), photos)
@@ -178,12 +176,9 @@ def _objection_page(
     error: UserError | None = None,
 ) -> Response:
     """Show the form for objecting to an answer, with the deadline that would then apply."""
-    with request.office.connect() as connection:
-        due = Deadlines(connection).due("case_again", request.today).day
-        reader = reader_of_report(connection, request.settings, reporter)
-        shown = checked_case(
-            reader, public_case(connection, case, request.today, ViewerKind.REPORTER)
-        )
+    due = load_deadlines(request.db).due("case_again", request.today).day
+    reader = reader_of_report(request.db, request.settings, reporter)
+    shown = checked_case(reader, public_case(request.db, case, request.today, ViewerKind.REPORTER))
     return draw(request, "reopen", error, case=shown, own={"key": key}, due=due, grounds=GROUNDS)
 
 

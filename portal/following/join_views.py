@@ -21,8 +21,7 @@ from portal.receipts.cookies import remember_report
 
 def page(request: PortalRequest, refusal: UserError | None = None) -> Response:
     """Show the form for joining a case, or redirect to the case unless it is public and open."""
-    with request.office.connect() as connection:
-        case = public_case(connection, get_case(connection, request.path["code"]), request.today)
+    case = public_case(request.db, get_case(request.db, request.path["code"]), request.today)
     if not (case.public and case.state in OPEN):
         return request.redirect(f"/feedback/{case.code}")
     key = request.form.get("key") or secrets.token_hex(16)
@@ -32,8 +31,7 @@ def page(request: PortalRequest, refusal: UserError | None = None) -> Response:
 def join(request: PortalRequest) -> Response:
     """Add the visitor to a public case as a further reporter, and show them their own page."""
     key = request.form.get("key", "")
-    with request.office.connect() as connection:
-        case = get_case(connection, request.path["code"])
+    case = get_case(request.db, request.path["code"])
     if not case.public:
         return page(request)
     try:
@@ -42,8 +40,7 @@ def join(request: PortalRequest) -> Response:
     except UserError as error:
         return page(request, error)
     request.portal.cache.forget(f"/feedback/{case.code}")
-    with request.office.connect() as connection:
-        reporter = identity.find_reporter_by_key(connection, key)
+    reporter = identity.find_reporter_by_key(request.db, key)
     assert reporter is not None
     response = reporter_page(request, reporter, key, done="join")
     remember_report(request, response, case.code, key)

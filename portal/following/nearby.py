@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Sequence
 from urllib.parse import urlencode
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import JSONResponse, Response
 
 from office.feedback import store
@@ -36,16 +36,13 @@ def page(request: PortalRequest) -> Response:
     at, only = point_in(request.query), request.query.get("only", "")
     only = only if only in GROUPS else ""
     start = parse_id(request.query.get("from", ""))
-    with request.office.connect() as connection:
-        names = commune_names(connection)
-        commune = commune_at(connection, at) if at else parse_id(request.query.get("commune", ""))
-        found = _find_cases(connection, request, at, commune)
-        chosen = [
-            (metres, case) for metres, case in found if not only or _group(case, request) == only
-        ]
-        on_page = chosen[start : start + A_PAGE]
-        shown = public_cases(connection, (case for _, case in on_page), request.today)
-        centre = has_map(connection) and (at or middle_of(connection, commune))
+    names = commune_names(request.db)
+    commune = commune_at(request.db, at) if at else parse_id(request.query.get("commune", ""))
+    found = _find_cases(request, at, commune)
+    chosen = [(metres, case) for metres, case in found if not only or _group(case, request) == only]
+    on_page = chosen[start : start + A_PAGE]
+    shown = public_cases(request.db, (case for _, case in on_page), request.today)
+    centre = has_map(request.db) and (at or middle_of(request.db, commune))
     counts = Counter(_group(case, request) for _, case in found)
     where = {"lat": at[0], "lon": at[1]} if at else {"commune": commune}
     return draw(
@@ -69,11 +66,10 @@ def page(request: PortalRequest) -> Response:
 def to_join(request: PortalRequest) -> Response:
     """Return as JSON the nearest open cases, which a new report could join instead."""
     at = point_in(request.query)
-    with request.office.connect() as connection:
-        which, within = store.IS_OPEN, store.NEAR_METRES
-        results = public_near(connection, at, request.today, which, within=within) if at else []
-        results = results[:TO_JOIN]
-        shown = public_cases(connection, (row for _, row in results), request.today)
+    which, within = store.IS_OPEN, store.NEAR_METRES
+    results = public_near(request.db, at, request.today, which, within=within) if at else []
+    results = results[:TO_JOIN]
+    shown = public_cases(request.db, (row for _, row in results), request.today)
     names = "code", "kind", "people", "lat", "lon", "position_rounded"
     return JSONResponse(
         [
@@ -87,16 +83,14 @@ def to_join(request: PortalRequest) -> Response:
     )
 
 
-def _find_cases(
-    connection: Connection, request: PortalRequest, at: Point | None, commune: int | None
-) -> Found:
+def _find_cases(request: PortalRequest, at: Point | None, commune: int | None) -> Found:
     """Return the recent public cases around a position, with their distance, or in a commune."""
     if at:
-        return public_near(connection, at, request.today, within=AROUND_METRES)
+        return public_near(request.db, at, request.today, within=AROUND_METRES)
     recent = cases.c.received_on >= request.today - store.NEAR_DAYS
     query = select(cases).filter_by(commune=commune).where(cases.c.public, store.COUNTED, recent)
     query = query.order_by(cases.c.received_on.desc(), cases.c.id.desc()).limit(store.MOST_NEAR)
-    return [(None, case) for case in fetch_all(connection, FeedbackCase, query)]
+    return [(None, case) for case in fetch_all(request.db, FeedbackCase, query)]
 
 
 def _group(case: FeedbackCase, request: PortalRequest) -> str:

@@ -14,7 +14,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback import identity, store, switches
 from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
 from office.feedback.links import find_key_holder, key_in
@@ -76,23 +76,22 @@ def case_page(
     **more: object,
 ) -> Response:
     """Render a case as the public, its reporter or a previewing clerk may see it."""
-    with request.office.connect() as connection:
-        reader = receipts.reader_of_report(connection, request.settings, reporter)
-        case = receipts.checked_case(reader, public_case(connection, stored, request.today, viewer))
-        story = receipts.checked_events(reader, public_history(connection, stored, viewer))
-        moved = _moved(connection, request, stored, viewer)
-        remark = stored.remark if viewer == ViewerKind.REPORTER else ""
-        main = _main_case(connection, request, stored, viewer)
-        values = {
-            "case": case,
-            "story": story,
-            "reply_by": _reply_by(connection, case, story),
-            "screening": _screening(connection, case, request.now),
-            "main": main and (receipts.checked_case(reader, main) if reporter else main),
-            "moved": moved and receipts.checked_status(reader, moved),
-            "remark": reader.checked(remark, cleared=True),
-            "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
-        }
+    reader = receipts.reader_of_report(request.db, request.settings, reporter)
+    case = receipts.checked_case(reader, public_case(request.db, stored, request.today, viewer))
+    story = receipts.checked_events(reader, public_history(request.db, stored, viewer))
+    moved = _moved(request, stored, viewer)
+    remark = stored.remark if viewer == ViewerKind.REPORTER else ""
+    main = _main_case(request, stored, viewer)
+    values = {
+        "case": case,
+        "story": story,
+        "reply_by": _reply_by(request.db, case, story),
+        "screening": _screening(request.db, case, request.now),
+        "main": main and (receipts.checked_case(reader, main) if reporter else main),
+        "moved": moved and receipts.checked_status(reader, moved),
+        "remark": reader.checked(remark, cleared=True),
+        "joinable": case.public and case.state in OPEN and switches.takes_reports(request.db),
+    }
     photo_pass = ""
     # The photos of a public case are fetched once, not again for its reporter.
     shows_private_case = viewer == ViewerKind.REPORTER and not case.public
@@ -104,27 +103,23 @@ def case_page(
     return draw(request, "case", error, **values)
 
 
-def _main_case(
-    connection: Connection, request: PortalRequest, case: FeedbackCase, viewer: ViewerKind
-) -> PublicCase | None:
+def _main_case(request: PortalRequest, case: FeedbackCase, viewer: ViewerKind) -> PublicCase | None:
     """Return the case in which a merged one is handled, as this viewer may see it."""
     if not case.same_as:
         return None
-    main = main_case(connection, case)
+    main = main_case(request.db, case)
     if viewer == ViewerKind.REPORTER:
-        return for_merged_reporter(connection, main, request.today)
-    return public_case(connection, main, request.today)
+        return for_merged_reporter(request.db, main, request.today)
+    return public_case(request.db, main, request.today)
 
 
-def _moved(
-    connection: Connection, request: PortalRequest, case: FeedbackCase, viewer: ViewerKind
-) -> Status | None:
+def _moved(request: PortalRequest, case: FeedbackCase, viewer: ViewerKind) -> Status | None:
     """Return the status of a rejected case that was moved to another kind of handling."""
     if case.state != State.REJECTED:
         return None
     is_reporter = viewer == ViewerKind.REPORTER
     return status_of_moved_case(
-        connection, case.id, request.language, request.now, for_reporter=is_reporter
+        request.db, case.id, request.language, request.now, for_reporter=is_reporter
     )
 
 
@@ -141,7 +136,7 @@ def _reply_by(connection: Connection, case: PublicCase, story: list[PublicEvent]
         for public_event in story
         if public_event.step == Step.ASKED and case.state == State.ASKING
     ]
-    return Deadlines(connection).due("case_question", asked[-1]).day if asked else None
+    return load_deadlines(connection).due("case_question", asked[-1]).day if asked else None
 
 
 def reporter_page(
@@ -155,9 +150,8 @@ def reporter_page(
 
     Whoever has only joined a case sees what is public.
     """
-    with request.office.connect() as connection:
-        case = store.get_case(connection, reporter.feedback)
-        zalo = summarize(connection, request.settings, identity.zalo_recipient(reporter.id))
+    case = store.get_case(request.db, reporter.feedback)
+    zalo = summarize(request.db, request.settings, identity.zalo_recipient(reporter.id))
     own = {"key": key, "decides": reporter.decides, "told": done, "zalo": zalo}
     if not reporter.decides:
         return case_page(request, case, ViewerKind.PUBLIC, error, own=own)
@@ -169,11 +163,8 @@ def reporter_page(
 
 def open_case(request: PortalRequest, raw_value: str) -> Response:
     """Open the case of a typed code, or its reporter's page if a whole link was typed."""
-    with request.office.connect() as connection:
-        case = get_case(connection, raw_value)
-        reporter = find_key_holder(
-            connection, identity.key_of(request.settings), case.id, raw_value
-        )
+    case = get_case(request.db, raw_value)
+    reporter = find_key_holder(request.db, identity.key_of(request.settings), case.id, raw_value)
     if reporter:
         return reporter_page(request, reporter, key_in(raw_value))
     return request.redirect(f"/feedback/{case.code}")

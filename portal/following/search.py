@@ -54,8 +54,7 @@ class ReportIndex:
         if not self._lock.acquire(timeout=WAIT_SECONDS):
             raise UserError("kit.busy")
         try:
-            with request.office.connect() as connection:
-                self._catch_up(connection, request.today)
+            self._catch_up(request.db, request.today)
             return self._newest
         finally:
             self._lock.release()

@@ -5,7 +5,6 @@ public.
 """
 
 from msgspec.structs import replace
-from sqlalchemy import Connection
 from starlette.responses import RedirectResponse, Response
 
 from hub.errors import NotFound, UserError
@@ -25,8 +24,7 @@ def case(request: PortalRequest) -> Response:
     """Show the case whose code is in the path. For an unknown code, show the look-up with a 404."""
     raw_value = request.path["code"]
     try:
-        with request.office.connect() as connection:
-            stored = get_case(connection, raw_value)
+        stored = get_case(request.db, raw_value)
     except UserError as error:
         missing = draw(request, "look_up", error, typed=raw_value[:40])
         missing.status_code = 404
@@ -38,10 +36,9 @@ def case(request: PortalRequest) -> Response:
 
 def photo(request: PortalRequest) -> Response:
     """Serve the copy of a photo that is approved for display, if this viewer may see it."""
-    with request.office.connect() as connection:
-        stored = or_404(store.find_by_code(connection, request.path["code"]))
-        viewer = _viewer_kind(request, stored.id, request.path.get("pass", ""))
-        shown = public_case(connection, stored, request.today, viewer)
+    stored = or_404(store.find_by_code(request.db, request.path["code"]))
+    viewer = _viewer_kind(request, stored.id, request.path.get("pass", ""))
+    shown = public_case(request.db, stored, request.today, viewer)
     for entry in (
         *shown.photos,
         *(answer_photo for answer in shown.answers for answer_photo in answer.photos),
@@ -58,16 +55,13 @@ def preview(request: PortalRequest) -> Response:
     id = parse_id(request.path["id"])
     if _viewer_kind(request, id, request.query.get("pass", "")) != ViewerKind.PREVIEW:
         raise UserError("following.preview_over")
-    with request.office.connect() as connection:
-        stored = _as_published(connection, store.get_case(connection, id), request)
+    stored = _as_published(store.get_case(request.db, id), request)
     return case_page(request, stored, ViewerKind.PREVIEW)
 
 
-def _as_published(
-    connection: Connection, stored: FeedbackCase, request: PortalRequest
-) -> FeedbackCase:
+def _as_published(stored: FeedbackCase, request: PortalRequest) -> FeedbackCase:
     """Return a case as it would be if its answer under review were published today."""
-    sent = answers.last_answer(connection, stored.id, AnswerState.SENT)
+    sent = answers.last_answer(request.db, stored.id, AnswerState.SENT)
     if sent is None or stored.state != State.REVIEWING:
         return stored
     state = State.DECLINED if sent.declines else State.ANSWERED

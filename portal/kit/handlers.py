@@ -17,12 +17,12 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Message, Receive
 
+from db.reader import read_scope
 from hub.errors import NotFound, UserError
 from hub.web.requests import parse_form
 from hub.web.security import limit_body
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.council.profile import call_with_profile
-from office.kit.council.serving import serving
 from office.kit.files import viruses
 from portal.kit.cache import CacheKey
 from portal.kit.modules import link_on
@@ -164,7 +164,7 @@ def _is_same_origin(request: PortalRequest) -> bool:
 
 def _call_handler(handler: Handler, request: PortalRequest) -> Response:
     """Run a handler in its thread, with the council's database and profile as context."""
-    with serving(request.office):
+    with read_scope(request.office):
         return call_with_profile(request.portal.profile.get(), _respond, handler, request)
 
 

@@ -4,9 +4,10 @@ from collections.abc import Callable
 from datetime import date
 
 from msgspec import Struct
-from sqlalchemy import Engine
+from sqlalchemy import Connection, Engine
 from starlette.responses import RedirectResponse, Response
 
+from db.reader import reader_of
 from hub.auth.limits import address_key
 from hub.catalogue import text
 from hub.clock import localtime
@@ -45,6 +46,11 @@ class PortalRequest(Struct, frozen=True, kw_only=True):
     @property
     def settings(self) -> Settings:
         return self.portal.settings
+
+    @property
+    def db(self) -> Connection:
+        """The request's connection for reading the office's database."""
+        return reader_of(self.portal.office)
 
     @property
     def today(self) -> date:

@@ -96,9 +96,8 @@ def get_live_view(request: PortalRequest) -> LiveView:
     bulletin = last.bulletin
     if last.age > FORGOTTEN_SECONDS:
         return LiveView(Sitting(bulletin.sitting.council), bulletin.now, stale=True)
-    with request.office.connect() as connection:
-        session = public.session(connection, bulletin.session, request.now)
-        secret = on_paper(connection, bulletin.session)
+    session = public.session(request.db, bulletin.session, request.now)
+    secret = on_paper(request.db, bulletin.session)
     if session is None:  # nobody has announced it, so it looks like no sitting at all
         return LiveView(Sitting(bulletin.sitting.council, "none"), bulletin.now, last.stale)
     bare = LiveView(bulletin.sitting, bulletin.now, last.stale)
@@ -123,8 +122,7 @@ def public_sitting(request: PortalRequest) -> Sitting:
 
 def takes_questions(request: PortalRequest) -> bool:
     """Return whether voters can send questions for a questioning session just now."""
-    with request.office.connect() as connection:
-        return open_session(connection, request.now) is not None
+    return open_session(request.db, request.now) is not None
 
 
 def _public_business(secret: set[str], business: Business, session: public.Session) -> Business:

@@ -62,8 +62,7 @@ def _look_up(request: PortalRequest, raw_value: str) -> Response:
 
 def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:
     """Redirect to the petition with a number, or list the parts that it was split into."""
-    with request.office.connect() as connection:
-        petitions = public.under_number(connection, number, request.now)
+    petitions = public.under_number(request.db, number, request.now)
     if not petitions:
         raise UserError("lookup.no_petition", code=code_of(number))
     return (
@@ -79,14 +78,12 @@ def _letter_or_submission(request: PortalRequest, raw_value: str, digits: str) -
     Each kind has a key of its own, so the digits decide, whatever prefix was typed.
     """
     request.limit("letter", LETTERS_AN_HOUR)
-    with request.office.connect() as connection:
-        submission = submission_in(connection, request.settings, digits)
+    submission = submission_in(request.db, request.settings, digits)
     if submission:
         # Many phones share an address, and only wrong codes need to be limited.
         request.portal.limits.give_back("letter", LETTERS_AN_HOUR, address_key(request.address))
         return status_page(request, submission)
-    with request.office.connect() as connection:
-        result = letter(connection, request.settings, digits)
+    result = letter(request.db, request.settings, digits)
     if not result or not module_on("letters"):
         raise UserError("lookup.no_letter")
     return render_page(request, "lookup/letter.html", it=result, typed=raw_value)
@@ -107,8 +104,7 @@ def _front(
 
 def index(request: PortalRequest) -> Response:
     """List the public petitions, of one place if the query names it."""
-    with request.office.connect() as connection:
-        petitions = public.petitions(connection, request.now)
+    petitions = public.petitions(request.db, request.now)
     places = sorted(
         {origin.place for entry in petitions for origin in entry.origins} - {""}, key=normalize_text
     )
@@ -119,19 +115,17 @@ def index(request: PortalRequest) -> Response:
         if not asked or any(origin.place == asked for origin in entry.origins)
     ]
     paged = Paged(request, listed)
-    with request.office.connect() as connection:
-        courses = [public.course(connection, row.key, request.now) for row in paged.rows]
+    courses = [public.course(request.db, row.key, request.now) for row in paged.rows]
     return render_page(request, "lookup/every.html", paged=paged, places=places, courses=courses)
 
 
 def petition(request: PortalRequest, template: str = "lookup/petition.html") -> Response:
     """Show a petition with its history, and the questions and promises that it led to."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
-    with request.office.connect() as connection:
-        if not (course := public.course(connection, key, now, version)):
-            raise NotFound
-        promised = [promise for promise in promises(connection, now) if key in promise.petitions]
-        held = sessions(connection, now) if course.questions else []
+    if not (course := public.course(request.db, key, now, version)):
+        raise NotFound
+    promised = [promise for promise in promises(request.db, now) if key in promise.petitions]
+    held = sessions(request.db, now) if course.questions else []
     questions = [
         question
         for session in held

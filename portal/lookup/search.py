@@ -8,8 +8,7 @@ from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    with request.office.connect() as connection:
-        results = petitions(connection, request.now)
+    results = petitions(request.db, request.now)
     for petition in results:
         about = " · ".join(filter(None, (petition.key, petition.place)))
         answers = (statement.text for statement in petition.answers)

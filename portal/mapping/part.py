@@ -34,8 +34,7 @@ def setup(request: PortalRequest) -> Response:
         "words": {word: request.t(f"mapping.{word}") for word in WORDS},
         "style": style_of(facts, f"/map/{source.file}.pmtiles"),
     }
-    with request.office.connect() as connection:
-        about["middle"] = middle_of(connection, parse_id(request.query.get("commune", "")))
+    about["middle"] = middle_of(request.db, parse_id(request.query.get("commune", "")))
     return JSONResponse(about | {value: facts[value] for value in ("box", "zooms", "credit")})
 
 
@@ -58,8 +57,7 @@ def archive(request: PortalRequest) -> Response:
 
 def _source(request: PortalRequest) -> MapSource:
     """Return the stored description of the tile archive, or raise NotFound if there is none."""
-    with request.office.connect() as connection:
-        source = source_of(connection, TILES)
+    source = source_of(request.db, TILES)
     return or_404(source)
 
 

@@ -6,8 +6,7 @@ from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> list[Entry]:
-    with request.office.connect() as connection:
-        if not takes_messages(connection):
-            return []
+    if not takes_messages(request.db):
+        return []
     title, about = request.t("my_delegate.title"), request.t("my_delegate.lead")
     return [Entry("section", title, "/contact/delegate", about)]

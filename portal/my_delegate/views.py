@@ -18,9 +18,8 @@ from portal.sessions.texts import FOR_TEMPLATES
 
 def start(request: PortalRequest) -> Response:
     """Show the form for the chosen delegate, or else help to choose one."""
-    with request.office.connect() as connection:
-        takes = queries.takes_messages(connection)
-        delegates = queries.reachable(connection, request.now) if takes else []
+    takes = queries.takes_messages(request.db)
+    delegates = queries.reachable(request.db, request.now) if takes else []
     if any(delegate.key == request.query.get("to") for delegate in delegates):
         return _form(request, request.query["to"])
     return render_page(
@@ -37,9 +36,8 @@ def send(request: PortalRequest) -> Response:
     """Store a message to a delegate and show its receipt, or show the form again with the error."""
     key = request.form.get("to", "")
     try:
-        with request.office.connect() as connection:
-            if not queries.takes_messages(connection):
-                raise UserError("my_delegate.not_taking")
+        if not queries.takes_messages(request.db):
+            raise UserError("my_delegate.not_taking")
         content = read_content(request, place=read_line(request, "place"))
         submission = request.portal.intake.submit(
             request,
@@ -55,8 +53,7 @@ def send(request: PortalRequest) -> Response:
 
 def _form(request: PortalRequest, key: str, refusal: UserError | None = None) -> Response:
     """Show the form for writing to the delegate with this key, with the error if there is one."""
-    with request.office.connect() as connection:
-        delegates = {it.key: it for it in queries.reachable(connection, request.now)}
+    delegates = {it.key: it for it in queries.reachable(request.db, request.now)}
     # Whoever is told to choose another delegate can do so without typing again.
     choose_again = refusal and refusal.reason == "delegate_messages.full"
     return render_page(

@@ -7,8 +7,6 @@ main case is the one that it was merged into.
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
 
-from sqlalchemy import Connection
-
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
@@ -27,16 +25,12 @@ LONGEST = 4000  # characters of a description, by the standard
 
 def requests(request: PortalRequest) -> object:
     """Return the service requests that match the query."""
-    with request.office.connect() as connection:
-        return _service_requests(
-            request, connection, fetch_all(connection, FeedbackCase, build_query(request))
-        )
+    return _service_requests(request, fetch_all(request.db, FeedbackCase, build_query(request)))
 
 
 def request(request: PortalRequest) -> object:
     """Return the service request in the path, as a list of one."""
-    with request.office.connect() as connection:
-        return _service_requests(request, connection, [_get_case(request, connection)])
+    return _service_requests(request, [_get_case(request)])
 
 
 def token(request: PortalRequest) -> object:
@@ -44,23 +38,20 @@ def token(request: PortalRequest) -> object:
 
     Our services give an id at once and need no tokens, but some apps always ask.
     """
-    with request.office.connect() as connection:
-        code = _get_case(request, connection).code
+    code = _get_case(request).code
     return [{"service_request_id": code, "token": request.path["code"]}]
 
 
-def _get_case(request: PortalRequest, connection: Connection) -> FeedbackCase:
-    if case := store.find_by_code(connection, request.path["code"]):
+def _get_case(request: PortalRequest) -> FeedbackCase:
+    if case := store.find_by_code(request.db, request.path["code"]):
         return case
     raise UserError("open311.no_request", code=request.path["code"][:40])
 
 
-def _service_requests(
-    request: PortalRequest, connection: Connection, cases: Sequence[FeedbackCase]
-) -> object:
+def _service_requests(request: PortalRequest, cases: Sequence[FeedbackCase]) -> object:
     """Convert cases to the standard's fields, with only what is public."""
-    mains = {case.code: main_case(connection, case).code for case in cases if case.same_as}
-    shown = public_cases(connection, cases, request.today)
+    mains = {case.code: main_case(request.db, case).code for case in cases if case.same_as}
+    shown = public_cases(request.db, cases, request.today)
     origin = request.settings.portal_url
     return [
         _what(request, public_case, mains.get(public_case.code, ""), origin)

@@ -46,8 +46,7 @@ def services(request: PortalRequest) -> object:
 def definition(request: PortalRequest) -> object:
     """Return a service's attributes. None is required, so an app that ignores them works."""
     kind = require_kind(request.path["code"])
-    with request.office.connect() as connection:
-        places = gazetteer(connection).by_id.values()
+    places = gazetteer(request.db).by_id.values()
     lists = {
         "emergency": {},
         "commune": {

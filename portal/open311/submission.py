@@ -3,7 +3,6 @@
 from zlib import crc32
 
 import msgspec
-from sqlalchemy import Connection
 
 from hub.auth.limits import address_key
 from hub.errors import UserError
@@ -29,11 +28,8 @@ LONGEST_LINE = 900
 
 def send(request: PortalRequest) -> object:
     """Open a case for the posted service request, and return its id as the standard does."""
-    with request.office.connect() as connection:
-        limits = _limits(request, connection)
-        report = _report(
-            request, connection, limits[0][2] if limits else address_key(request.address)
-        )
+    limits = _limits(request)
+    report = _report(request, limits[0][2] if limits else address_key(request.address))
     case = request.portal.intake.report(request, report, request.photos, limits)
     for form in ("", ".json", ".xml"):
         request.portal.cache.forget(f"{PATH}/requests{form}")
@@ -42,7 +38,7 @@ def send(request: PortalRequest) -> object:
     return [{"service_request_id": case.code, **fields}]
 
 
-def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, int, str]]:
+def _limits(request: PortalRequest) -> list[tuple[str, int, str]]:
     """Return the rate limit of the request's API key, as its name, hourly count and client.
 
     Without a key the list is empty, and the portal's usual limits apply. Refuse an invalid key.
@@ -54,12 +50,12 @@ def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, i
     )
     if not (secret := next(filter(None, given), "")):
         return []
-    if not (key := keys.find_valid(connection, secret, keys.Purpose.OPEN311)):
+    if not (key := keys.find_valid(request.db, secret, keys.Purpose.OPEN311)):
         raise UserError("open311.bad_key")
     return [("open311", key.an_hour, f"key {key.id}")]
 
 
-def _report(request: PortalRequest, connection: Connection, sender: str) -> Report:
+def _report(request: PortalRequest, sender: str) -> Report:
     """Read and check the form. `sender` identifies the API key or the client's address."""
     if not _line(request, "service_code"):
         raise UserError("open311.service_missing")
@@ -68,7 +64,7 @@ def _report(request: PortalRequest, connection: Connection, sender: str) -> Repo
     if len(text) > LONGEST:
         raise UserError("open311.too_long", most=LONGEST)
     at, address = _position(request), _line(request, "address_string")
-    commune = _commune(request, connection, at)
+    commune = _commune(request, at)
     if not (at or address or commune):
         raise UserError("open311.place_missing")
     consent = _line(request, "attribute[consent]").casefold()
@@ -113,14 +109,14 @@ def _position(request: PortalRequest) -> Point | None:
     return (lat, lon) if VIETNAM.holds(lon, lat) else None  # an app without a fix sends zeros
 
 
-def _commune(request: PortalRequest, connection: Connection, at: Point | None) -> Commune | None:
+def _commune(request: PortalRequest, at: Point | None) -> Commune | None:
     """Return the commune that was chosen, or else that of the position or the address."""
     chosen = parse_id(_line(request, "attribute[commune]") or _line(request, "address_id"))
-    commune = commune_on(connection, chosen, request.today)
-    commune = commune or commune_on(connection, at and commune_at(connection, at), request.today)
+    commune = commune_on(request.db, chosen, request.today)
+    commune = commune or commune_on(request.db, at and commune_at(request.db, at), request.today)
     if commune or not (address := _line(request, "address_string")):
         return commune
-    places = gazetteer(connection)
+    places = gazetteer(request.db)
     named = places.in_address(address, request.today)
     return named and places.on(named, request.today)
 

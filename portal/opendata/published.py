@@ -125,5 +125,4 @@ class PublicData:
 
 @contextmanager
 def open_public_data(request: PortalRequest) -> Iterator[PublicData]:
-    with request.office.connect() as connection:
-        yield PublicData(request, connection)
+    yield PublicData(request, request.db)

@@ -56,12 +56,11 @@ def send(request: PortalRequest) -> Response:
 def _store_report(request: PortalRequest) -> tuple[KeyStatus, PreviousReport]:
     """Open or join a case for the form, unless its key has done so before."""
     intake = request.portal.intake
-    with request.office.connect() as connection:
-        key_status = read_key_status(connection, request.form.get("key", ""))
-        if key_status.sent:
-            return key_status, key_status.sent
-        report = _report(connection, request)
-        same = _case_to_join(connection, request.form["same"]) if request.form.get("same") else None
+    key_status = read_key_status(request.db, request.form.get("key", ""))
+    if key_status.sent:
+        return key_status, key_status.sent
+    report = _report(request)
+    same = _case_to_join(request.db, request.form["same"]) if request.form.get("same") else None
     if not same:
         case = intake.report(request, report, request.photos, found=key_status)
         return key_status, PreviousReport(case, case.received_at, decides=True)
@@ -82,16 +81,16 @@ def _case_to_join(connection: Connection, code: str) -> FeedbackCase:
     return case
 
 
-def _report(connection: Connection, request: PortalRequest) -> Report:
+def _report(request: PortalRequest) -> Report:
     """Read and check the form's report.
 
     Only a listed village is kept: a case holds no reporter's own words.
     """
     form, at = request.form, point_in(request.form)
     landmark, village = form.get("landmark", "").strip(), form.get("village", "")
-    named = parse_id(form.get("commune", "")) or (at and commune_at(connection, at))
-    commune = commune_on(connection, named, request.today)
-    listed = villages_of(connection, commune.id) if commune and village else []
+    named = parse_id(form.get("commune", "")) or (at and commune_at(request.db, at))
+    commune = commune_on(request.db, named, request.today)
+    listed = villages_of(request.db, commune.id) if commune and village else []
     if not (at or commune or landmark):
         raise UserError("phone.need_place")
     if form.get("kind") not in KINDS:

@@ -42,13 +42,12 @@ _FIELDS = {"kinds": KINDS, "longest": LONGEST_WORDS}
 
 def start(request: PortalRequest) -> Response:
     """Show the form that needs JavaScript, with the translated texts for its scripts."""
-    with request.office.connect() as connection:
-        values = {
-            "switches": switches.read(connection),
-            "names": commune_names(connection),
-            "takes_documents": takes_submissions(connection),
-            "mapped": has_map(connection),
-        }
+    values = {
+        "switches": switches.read(request.db),
+        "names": commune_names(request.db),
+        "takes_documents": takes_submissions(request.db),
+        "mapped": has_map(request.db),
+    }
     words = {value: catalogue(request.language)[f"phone.{value}"] for value in SPOKEN}
     values |= {"scripts": SCRIPTS, "words": json.dumps(words, ensure_ascii=False)}
     return render(request, "phone/start.html", 200, **values, **_FIELDS)
@@ -57,17 +56,16 @@ def start(request: PortalRequest) -> Response:
 def form_without_script(request: PortalRequest, error: UserError | None = None) -> Response:
     """Show the plain form. It asks for the commune first, so that it can list the villages."""
     asked, key = request.form or request.query, request.form.get("key", "")
-    with request.office.connect() as connection:
-        if not (error or switches.takes_reports(connection)):
-            return request.redirect("/feedback")
-        names = commune_names(connection)
-        commune = next(iter(names)) if len(names) == 1 else parse_id(asked.get("commune", ""))
-        values: dict[str, object] = {
-            "names": names,
-            "commune": commune,
-            "villages": villages_of(connection, commune),
-            "takes_documents": takes_submissions(connection),
-        }
+    if not (error or switches.takes_reports(request.db)):
+        return request.redirect("/feedback")
+    names = commune_names(request.db)
+    commune = next(iter(names)) if len(names) == 1 else parse_id(asked.get("commune", ""))
+    values: dict[str, object] = {
+        "names": names,
+        "commune": commune,
+        "villages": villages_of(request.db, commune),
+        "takes_documents": takes_submissions(request.db),
+    }
     values["choosing"] = len(names) > 1 and "commune" not in asked and not error
     values["key"] = key if KEY.fullmatch(key) else secrets.token_hex(16)
     values["errors"] = _beside_its_field(request, error)
@@ -78,14 +76,12 @@ def form_without_script(request: PortalRequest, error: UserError | None = None) 
 def commune_here(request: PortalRequest) -> Response:
     """Return as JSON the id of the commune at the query's position, or null."""
     at = point_in(request.query)
-    with request.office.connect() as connection:
-        return JSONResponse({"commune": at and commune_at(connection, at)})
+    return JSONResponse({"commune": at and commune_at(request.db, at)})
 
 
 def villages(request: PortalRequest) -> Response:
     """Return a commune's villages as JSON."""
-    with request.office.connect() as connection:
-        return JSONResponse(villages_of(connection, parse_id(request.path["commune"])))
+    return JSONResponse(villages_of(request.db, parse_id(request.path["commune"])))
 
 
 def _beside_its_field(request: PortalRequest, error: UserError | None) -> dict[str, str]:

@@ -20,9 +20,8 @@ FACETS = ("body", "field", "place")
 
 def index(request: PortalRequest) -> Response:
     """List the promises, filtered by body, field, place and result, with their counts."""
-    with request.office.connect() as connection:
-        promises = urgent_first(public.promises(connection, request.now), request.today)
-        held = {session.id: session for session in sessions(connection, request.now)}
+    promises = urgent_first(public.promises(request.db, request.now), request.today)
+    held = {session.id: session for session in sessions(request.db, request.now)}
     asked = {name: request.query[name] for name in FACETS if request.query.get(name)}
     chosen = [
         promise
@@ -56,14 +55,13 @@ def index(request: PortalRequest) -> Response:
 def show(request: PortalRequest) -> Response:
     """Show a promise with its related articles and petitions, in the version that is asked for."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
-    with request.office.connect() as connection:
-        if not (promise := public.promise(connection, key, now, version)):
-            raise NotFound
-        tied = ((resolution(connection, other, now), number) for other, number in promise.articles)
-        articles = [(result, number) for result, number in tied if result]
-        petitions = find_by_keys(connection, promise.petitions, now)
-        held = {session.id: session for session in sessions(connection, now)}
-        versions = public.versions(connection, key, now)
+    if not (promise := public.promise(request.db, key, now, version)):
+        raise NotFound
+    tied = ((resolution(request.db, other, now), number) for other, number in promise.articles)
+    articles = [(result, number) for result, number in tied if result]
+    petitions = find_by_keys(request.db, promise.petitions, now)
+    held = {session.id: session for session in sessions(request.db, now)}
+    versions = public.versions(request.db, key, now)
     values = {"held": held, "articles": articles, "petitions": petitions, "versions": versions}
     return render_page(request, "promises/one.html", 200, it=promise, frozen=version, **values)
 

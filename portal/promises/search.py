@@ -8,8 +8,7 @@ from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    with request.office.connect() as connection:
-        results = promises(connection, request.now)
+    results = promises(request.db, request.now)
     for promise in results:
         yield Entry(
             "promise",

@@ -7,8 +7,7 @@ from portal.promises.counts import count_promises, urgent_first
 
 def teaser(request: PortalRequest) -> dict[str, object]:
     """Return the three most urgent promises and the counts of all, or {} if there are none."""
-    with request.office.connect() as connection:
-        results = urgent_first(promises(connection, request.now), request.today)
+    results = urgent_first(promises(request.db, request.now), request.today)
     if not results:
         return {}
     return {

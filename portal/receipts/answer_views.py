@@ -43,22 +43,19 @@ def act(request: PortalRequest) -> Response:
     """
     request.limit("answer", REQUESTS_AN_HOUR)
     typed = request.form.get("code", "")[:500]
-    with request.office.connect() as connection:
-        subject = subjects.find(connection, request.settings, typed, in_person=False)
+    subject = subjects.find(request.db, request.settings, typed, in_person=False)
     if "file" in request.form:
         return _send_file(request, subject)
     _say_not_done(request, subject)
     if subject.kind == subjects.SUBMISSION:
         return status_page(replace(request, url="/look-up"), subject.id)
-    with request.office.connect() as connection:
-        reporter = _reporter(connection, subject)
+    reporter = _reporter(request.db, subject)
     return reporter_page(replace(request, url="/look-up"), reporter, key_in(typed))
 
 
 def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
     """Send the file that the form names, if the subject's status page offers it."""
-    with request.office.connect() as connection:
-        steps = _status(connection, request, subject).steps
+    steps = _status(request.db, request, subject).steps
     offered = {file.digest: file for step in steps for file in step.files}
     file = or_404(offered.get(request.form["file"]))
     if file.is_photo:

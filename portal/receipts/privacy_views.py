@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback.intake import CITIZEN
 from office.kit.changes import change
 from office.sender_data.queries import copy_of, copy_open_until, find_sender
@@ -36,8 +36,7 @@ def page(request: PortalRequest, error: UserError | None = None) -> Response:
     for path, key in OTHER_FORMS.items():
         if link_on(path):
             kept[key.removesuffix("_kept")] = request.t(key)
-    with request.office.connect() as connection:
-        deadlines = Deadlines(connection)
+    deadlines = load_deadlines(request.db)
     codes = {"receipts.first_reply": REPLY_LIMIT}
     codes |= {f"submissions.kind_{kind}": code for kind, code in LIMITS.items()}
     rules = {label: deadlines.due(code, request.today).rule for label, code in codes.items()}
@@ -55,8 +54,7 @@ def manage_requests(request: PortalRequest) -> Response:
     typed, error = request.form.get("code", "")[:500], None
     try:
         request.limit("erasure", REQUESTS_AN_HOUR)
-        with request.office.connect() as connection:
-            subject = subjects.find(connection, request.settings, typed, in_person=False)
+        subject = subjects.find(request.db, request.settings, typed, in_person=False)
     except UserError as refusal:
         return page(request, refusal)
     try:
@@ -65,9 +63,8 @@ def manage_requests(request: PortalRequest) -> Response:
         _save(request, subject)
     except UserError as refusal:
         error = refusal
-    with request.office.connect() as connection:
-        latest = data_requests.latest_by_kind(connection, subject.name)
-        sender = find_sender(connection, request.settings, subject)
+    latest = data_requests.latest_by_kind(request.db, subject.name)
+    sender = find_sender(request.db, request.settings, subject)
     return render_page(
         request,
         "receipts/requests.html",
@@ -109,13 +106,12 @@ def _read_note(request: PortalRequest) -> str:
 
 def _send_copy(request: PortalRequest, subject: RequestSubject, code: str) -> Response:
     """Answer with the released copy, or with the file of it that `copy` names."""
-    with request.office.connect() as connection:
-        asked = data_requests.latest_by_kind(connection, subject.name).get(Kind.COPY)
-        last_day = copy_open_until(asked) if asked else None
-        sender = find_sender(connection, request.settings, subject)
-        if not last_day or last_day < request.today or sender.is_confidential:
-            raise UserError("receipts.no_copy")
-        copy = copy_of(connection, request.settings, sender)
+    asked = data_requests.latest_by_kind(request.db, subject.name).get(Kind.COPY)
+    last_day = copy_open_until(asked) if asked else None
+    sender = find_sender(request.db, request.settings, subject)
+    if not last_day or last_day < request.today or sender.is_confidential:
+        raise UserError("receipts.no_copy")
+    copy = copy_of(request.db, request.settings, sender)
     if (name := request.form["copy"]) != "page":
         return file_response(copy.file(name).read(request.settings), name)
     return render_page(request, "receipts/copy.html", subject=subject, copy=copy, code=code)

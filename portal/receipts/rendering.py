@@ -29,14 +29,13 @@ def receipt(request: PortalRequest, submission: int) -> Response:
 
 def status_page(request: PortalRequest, submission: int, *, just_sent: bool = False) -> Response:
     """Render a submission's code and status. If it was `just_sent`, let the phone remember it."""
-    with request.office.connect() as connection:
-        stored = or_404(store.get(connection, submission))
-        track = or_404(tracks().get(stored.track))
-        status = status_of(connection, request.settings, stored, request.language, request.now)
-        name = subjects.name_of(subjects.SUBMISSION, submission)
-        latest = data_requests.latest_by_kind(connection, name)
-        reissued = reissue_times(connection, name)
-        code = current_code(connection, request.settings, submission)
+    stored = or_404(store.get(request.db, submission))
+    track = or_404(tracks().get(stored.track))
+    status = status_of(request.db, request.settings, stored, request.language, request.now)
+    name = subjects.name_of(subjects.SUBMISSION, submission)
+    latest = data_requests.latest_by_kind(request.db, name)
+    reissued = reissue_times(request.db, name)
+    code = current_code(request.db, request.settings, submission)
     if just_sent and reissued:  # a lost phone can send the same form again
         raise UserError("receipts.code_replaced")
     if size := request.form.get("large"):

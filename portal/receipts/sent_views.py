@@ -65,14 +65,13 @@ def page(request: PortalRequest) -> Response:
 def _arrived(request: PortalRequest) -> dict[str, Remembered]:
     """Return, by key, the forms that arrived although this phone never got their receipt."""
     found = {}
-    with request.office.connect() as connection:
-        for key in cookies.pending_keys(request)[-MAX_LISTED:]:
-            id = store.find_by_key(connection, key)
-            # A lost phone must not learn the code that has replaced its own.
-            if id and not reissue_times(connection, subjects.name_of(subjects.SUBMISSION, id)):
-                code = current_code(connection, request.settings, id)
-                name = cookies.name_of(cookies.SUBMISSION, id)
-                found[key] = Remembered(name, cookies.SUBMISSION, str(id), code, chosen=False)
+    for key in cookies.pending_keys(request)[-MAX_LISTED:]:
+        id = store.find_by_key(request.db, key)
+        # A lost phone must not learn the code that has replaced its own.
+        if id and not reissue_times(request.db, subjects.name_of(subjects.SUBMISSION, id)):
+            code = current_code(request.db, request.settings, id)
+            name = cookies.name_of(cookies.SUBMISSION, id)
+            found[key] = Remembered(name, cookies.SUBMISSION, str(id), code, chosen=False)
     return found
 
 
@@ -91,10 +90,9 @@ def change_list(request: PortalRequest) -> Response:
         for key in cookies.pending_keys(request):
             cookies.forget_pending(response, key)
     typed = request.form.get("remember", "")[:500]
-    with request.office.connect() as connection:
-        if typed and (submission := submission_in(connection, request.settings, typed)):
-            code = current_code(connection, request.settings, submission)
-            cookies.remember_submission(request, response, submission, code, chosen=True)
+    if typed and (submission := submission_in(request.db, request.settings, typed)):
+        code = current_code(request.db, request.settings, submission)
+        cookies.remember_submission(request, response, submission, code, chosen=True)
     return response
 
 
@@ -118,12 +116,11 @@ def _confidential_reports(request: PortalRequest) -> Response:
     """Tell `/feedback` which of its reports, sent as `code:key`, its own list must leave out."""
     pairs = (pair.partition(":") for pair in request.form["listed"].split()[:MAX_LISTED])
     seal, codes = identity.key_of(request.settings), []
-    with request.office.connect() as connection:
-        for code, _, key in pairs:
-            case = cases.find_by_code(connection, code_in(code))
-            is_own = case and find_key_holder(connection, seal, case.id, key)
-            if case and is_own and follow_case(connection, case.id).letters:
-                codes.append(case.code)
+    for code, _, key in pairs:
+        case = cases.find_by_code(request.db, code_in(code))
+        is_own = case and find_key_holder(request.db, seal, case.id, key)
+        if case and is_own and follow_case(request.db, case.id).letters:
+            codes.append(case.code)
     return JSONResponse(codes)
 
 
@@ -136,11 +133,10 @@ def _entries(request: PortalRequest, remembered: list[Remembered]) -> list[Entry
 
     Browsers send their oldest cookies first.
     """
-    with request.office.connect() as connection:
-        entries = [
-            (_report if item.kind == cookies.REPORT else _submission)(connection, request, item)
-            for item in remembered[-MAX_LISTED:]
-        ]
+    entries = [
+        (_report if item.kind == cookies.REPORT else _submission)(request.db, request, item)
+        for item in remembered[-MAX_LISTED:]
+    ]
     return sorted(filter(None, entries), key=lambda entry: entry.at)[::-1]
 
 

@@ -35,8 +35,7 @@ DRAWING = {
 
 
 def index(request: PortalRequest) -> Response:
-    with request.office.connect() as connection:
-        resolutions = public.resolutions(connection, request.now)
+    resolutions = public.resolutions(request.db, request.now)
     filters = Filters(request, resolutions)
     values = {
         "filters": filters,
@@ -53,16 +52,15 @@ def show(request: PortalRequest) -> Response:
 
     `?text=` shows one text without marking its changes, and `?version=` an earlier publication.
     """
-    with request.office.connect() as connection:
-        resolution = _get_resolution(connection, request)
-        values = _related(connection, resolution, request.now)
-        versions = public.versions(connection, resolution.key, request.now)
-        act = public.load_standing(connection, resolution, request.today)
-        values["fates"] = _fates(connection, act, request.now) if act else []
-        asked = request.query.get("grounds")
-        values["grounds"] = (
-            act and asked and public.grounds(connection, act, asked, request.language, request.now)
-        )
+    resolution = _get_resolution(request)
+    values = _related(request.db, resolution, request.now)
+    versions = public.versions(request.db, resolution.key, request.now)
+    act = public.load_standing(request.db, resolution, request.today)
+    values["fates"] = _fates(request.db, act, request.now) if act else []
+    asked = request.query.get("grounds")
+    values["grounds"] = (
+        act and asked and public.grounds(request.db, act, asked, request.language, request.now)
+    )
     values |= {"versions": versions, "frozen": parse_id(request.query.get("version", ""))}
     chosen = _text_named(request, resolution, "text")
     texts = resolution.texts[: chosen or None]
@@ -85,9 +83,8 @@ def _fates(connection: Connection, act: Act, now: int) -> list[tuple[str, str, s
 
 def compare(request: PortalRequest) -> Response:
     """Show what changed between two of a resolution's texts."""
-    with request.office.connect() as connection:
-        resolution = _get_resolution(connection, request)
-        linked = _linked(connection, resolution, request.now)
+    resolution = _get_resolution(request)
+    linked = _linked(request.db, resolution, request.now)
     if len(texts := resolution.texts) < 2:
         raise NotFound
     sides = (
@@ -121,8 +118,7 @@ def _text_named(request: PortalRequest, resolution: public.PublishedResolution, 
 
 def paper(request: PortalRequest) -> Response:
     """Send the resolution's signed PDF, or with `?correction=1` its letter of correction."""
-    with request.office.connect() as connection:
-        resolution = _get_resolution(connection, request)
+    resolution = _get_resolution(request)
     file, name = resolution.pdf, resolution.key
     if request.query.get("correction"):
         file = resolution.correction.pdf if resolution.correction else ""
@@ -134,9 +130,9 @@ def paper(request: PortalRequest) -> Response:
     )
 
 
-def _get_resolution(connection: Connection, request: PortalRequest) -> public.PublishedResolution:
+def _get_resolution(request: PortalRequest) -> public.PublishedResolution:
     version = parse_id(request.query.get("version", ""))
-    if resolution := public.resolution(connection, request.path["key"], request.now, version):
+    if resolution := public.resolution(request.db, request.path["key"], request.now, version):
         return resolution
     raise NotFound
 

@@ -23,8 +23,7 @@ from portal.resolutions.articles import parts_of, whole_text
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
     """Yield a search entry for each resolution, with the articles that apply today."""
-    with request.office.connect() as connection:
-        results = resolutions(connection, request.now)
+    results = resolutions(request.db, request.now)
     for resolution in results:
         text = f"{whole_text(resolution.texts)} {resolution.title_en}".strip()
         cited = " ".join((cited_as(resolution), *other_numbers(resolution.title_en)))

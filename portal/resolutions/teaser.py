@@ -5,7 +5,6 @@ from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
-    with request.office.connect() as connection:
-        results = resolutions(connection, request.now, tasks=False)
+    results = resolutions(request.db, request.now, tasks=False)
     newest = [act for act in results if act.kind == "resolution"][:3]
     return {"newest": newest, "total": len(results)} if newest else {}

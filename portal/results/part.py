@@ -11,8 +11,7 @@ from portal.kit.requests import PortalRequest
 
 
 def evidence(request: PortalRequest) -> Response:
-    with request.office.connect() as connection:
-        result = proof(connection, request.path["digest"], request.now)
+    result = proof(request.db, request.path["digest"], request.now)
     if not result:
         raise NotFound
     content = outbound_content(request.office, request.settings, result.file)

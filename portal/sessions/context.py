@@ -22,20 +22,17 @@ def requested_version(request: PortalRequest) -> int:
 
 
 def published_sessions(request: PortalRequest) -> list[public.Session]:
-    with request.office.connect() as connection:
-        return public.sessions(connection, request.now)
+    return public.sessions(request.db, request.now)
 
 
 def published_delegates(request: PortalRequest) -> list[public.Delegate]:
-    with request.office.connect() as connection:
-        return public.current_delegates(connection, request.now)
+    return public.current_delegates(request.db, request.now)
 
 
 def get_session(request: PortalRequest) -> public.Session:
     """Return the published session in the path, in the requested version, or raise NotFound."""
     id, version = parse_id(request.path["session"]), requested_version(request)
-    with request.office.connect() as connection:
-        return truthy_or_404(public.session(connection, id, request.now, version))
+    return truthy_or_404(public.session(request.db, id, request.now, version))
 
 
 def render_with_helpers(request: PortalRequest, template: str, **values: object) -> Response:
@@ -49,8 +46,7 @@ def show_session(
     request: PortalRequest, template: str, session: public.Session, **values: object
 ) -> Response:
     """Render a page of a session, with the list of its versions."""
-    with request.office.connect() as connection:
-        versions = public.versions(connection, session.id, request.now)
+    versions = public.versions(request.db, session.id, request.now)
     return render_with_helpers(request, template, session=session, versions=versions, **values)
 
 

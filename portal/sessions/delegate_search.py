@@ -30,8 +30,7 @@ def search_delegates(request: PortalRequest, delegates: Sequence[Delegate]) -> D
     words = re.sub(r"[,.;]", " ", raw_value).strip()
     if not words:
         return DelegateSearch(raw_value, {})
-    with request.office.connect() as connection:
-        meant = communes_meant(connection, raw_value, request.today)
+    meant = communes_meant(request.db, raw_value, request.today)
     known = dict.fromkeys(place for delegate in delegates for place in delegate.constituency)
     places = [value for value in known if value in meant] or [
         value for value in known if matches_name(words, value)

@@ -63,17 +63,16 @@ def page(request: PortalRequest) -> Response:
     whole = Issue(None, list(session.questions), list(session.promises))
     issue = truthy_or_404(every.get(wanted)) if wanted else whole
     quoted = sum(1 + len(question.answered) for question in issue.questions)
-    with request.office.connect() as connection:
-        followed = {
-            promise.id: promise
-            for promise in promises(connection, request.now)
-            if promise.session == session.id
-        }
-        issued = [
-            resolution
-            for resolution in resolutions(connection, request.now, imported=False, tasks=False)
-            if resolution.session == session.id
-        ]
+    followed = {
+        promise.id: promise
+        for promise in promises(request.db, request.now)
+        if promise.session == session.id
+    }
+    issued = [
+        resolution
+        for resolution in resolutions(request.db, request.now, imported=False, tasks=False)
+        if resolution.session == session.id
+    ]
     kept = count_promises(
         (followed[promise.id] for promise in issue.promises if promise.id in followed),
         request.today,

@@ -51,8 +51,7 @@ def show(request: PortalRequest) -> Response:
     live = None if request.query.get("version") else get_live_view(request)
     heard = _item_in_hall(session, live)
     current = heard or (next(under_way, None) if session.stage is not Stage.CLOSED else None)
-    with request.office.connect() as connection:
-        overturned = overturned_votes(connection, session, request.now)
+    overturned = overturned_votes(request.db, session, request.now)
     lists: dict[str, Sequence[PublishedDocument | Speech | Vote]]
     lists = {"documents": session.documents, "speeches": session.speeches, "votes": session.votes}
     return show_session(
@@ -136,8 +135,7 @@ def speeches(request: PortalRequest) -> Response:
 def votes(request: PortalRequest) -> Response:
     """List a session's votes. An annulled or replaced one keeps its place, without figures."""
     session = get_session(request)
-    with request.office.connect() as connection:
-        overturned = overturned_votes(connection, session, request.now)
+    overturned = overturned_votes(request.db, session, request.now)
     rows = sorted((*session.votes, *overturned), key=lambda vote: vote.at)
     return _listed(request, session, "votes", rows, overturned)
 

@@ -61,9 +61,8 @@ def _annulled(request: PortalRequest, session: Session) -> Response:
     The page names the vote only if the list of votes does.
     """
     id = request.path["vote"]
-    with request.office.connect() as connection:
-        truthy_or_404(was_annulled(connection, session.id, id, request.now))
-        listed = overturned_votes(connection, session, request.now)
+    truthy_or_404(was_annulled(request.db, session.id, id, request.now))
+    listed = overturned_votes(request.db, session, request.now)
     vote = next((vote for vote in listed if vote.id == id), None)
     return render_page(
         request, "sessions/annulled.html", 410, **FOR_TEMPLATES, session=session, vote=vote
@@ -74,8 +73,7 @@ def _issued(request: PortalRequest, vote: Vote) -> list[PublishedResolution]:
     """Return the public resolutions of a vote's item."""
     if not vote.item:
         return []
-    with request.office.connect() as connection:
-        every = resolutions(connection, request.now, imported=False, tasks=False)
+    every = resolutions(request.db, request.now, imported=False, tasks=False)
     return [
         resolution
         for resolution in every

@@ -29,24 +29,23 @@ FEEDS: dict[str, str] = {
 
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
     """Show the form, for the subject that the link names or with a choice of subjects."""
-    with request.office.connect() as connection:
-        directory = Directory(connection, request.now, request.language)
-        try:
-            subject = _linked(request, directory)
-        except UserError as error:  # the visitor may choose something else
-            subject, refusal = None, refusal or error
-        return render_page(
-            request,
-            "subscribe/form.html",
-            status_of(refusal) if refusal else 200,
-            refusal=refusal,
-            key=form_key(request),
-            directory=directory,
-            subject=subject,
-            feed=FEEDS.get(subject.kind, "").format(subject.key) if subject else "",
-            channels=store.channels(connection, request.settings),
-            rules=rules,
-        )
+    directory = Directory(request.db, request.now, request.language)
+    try:
+        subject = _linked(request, directory)
+    except UserError as error:  # the visitor may choose something else
+        subject, refusal = None, refusal or error
+    return render_page(
+        request,
+        "subscribe/form.html",
+        status_of(refusal) if refusal else 200,
+        refusal=refusal,
+        key=form_key(request),
+        directory=directory,
+        subject=subject,
+        feed=FEEDS.get(subject.kind, "").format(subject.key) if subject else "",
+        channels=store.channels(request.db, request.settings),
+        rules=rules,
+    )
 
 
 def send(request: PortalRequest) -> Response:
@@ -77,16 +76,15 @@ def sent(request: PortalRequest) -> Response:
 def _save(request: PortalRequest) -> Channel:
     """Store the form's request unless it was sent before, and return its address's channel."""
     key = store.key_of(request.settings)
-    with request.office.connect() as connection:
-        directory = Directory(connection, request.now, request.language)
-        linked = _linked(request, directory)
-        asked = store.Request(
-            form_key=form_key(request),
-            subjects=[linked] if linked else _chosen(request, directory),
-            address=_address(request, store.channels(connection, request.settings)),
-            language=request.language,
-        )
-        is_new = not store.is_repeated(connection, key, asked)
+    directory = Directory(request.db, request.now, request.language)
+    linked = _linked(request, directory)
+    asked = store.Request(
+        form_key=form_key(request),
+        subjects=[linked] if linked else _chosen(request, directory),
+        address=_address(request, store.channels(request.db, request.settings)),
+        language=request.language,
+    )
+    is_new = not store.is_repeated(request.db, key, asked)
     if is_new:
         _limit(request)
         with write(request.office) as connection:

@@ -32,31 +32,27 @@ _cache: WeakKeyDictionary[Portal, tuple[object, Timelines]] = WeakKeyDictionary(
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
     """List the subscriber's confirmed subscriptions, and those that await confirmation."""
     outcome = request.query.get("done", "")
-    with request.office.connect() as connection:
-        if (subscriber := _subscriber(connection, request)) is None:
-            return _gone(request)
-        subscriptions = _subscriptions(connection, request, subscriber)
-        return render_page(
-            request,
-            "subscribe/own.html",
-            400 if refusal else 200,
-            refusal=refusal,
-            outcome=outcome if outcome in OUTCOMES else "",
-            path=_own_path(request),
-            channel=subscriber.channel,
-            directory=Directory(connection, request.now, request.language),
-            pending=[subscription for subscription in subscriptions if subscription.since is None],
-            followed=[
-                subscription for subscription in subscriptions if subscription.since is not None
-            ],
-            rules=rules,
-        )
+    if (subscriber := _subscriber(request)) is None:
+        return _gone(request)
+    subscriptions = _subscriptions(request, subscriber)
+    return render_page(
+        request,
+        "subscribe/own.html",
+        400 if refusal else 200,
+        refusal=refusal,
+        outcome=outcome if outcome in OUTCOMES else "",
+        path=_own_path(request),
+        channel=subscriber.channel,
+        directory=Directory(request.db, request.now, request.language),
+        pending=[subscription for subscription in subscriptions if subscription.since is None],
+        followed=[subscription for subscription in subscriptions if subscription.since is not None],
+        rules=rules,
+    )
 
 
 def change(request: PortalRequest) -> Response:
     """Confirm or stop subscriptions. It also answers a mail program's one-click stop (RFC 8058)."""
-    with request.office.connect() as connection:
-        subscriber = _subscriber(connection, request)
+    subscriber = _subscriber(request)
     if subscriber is None:
         # Nothing was erased: the link may be cut short. A repeated stop is no error, though.
         return _gone(request, 404 if "confirm" in request.form else 200)
@@ -73,15 +69,14 @@ def change(request: PortalRequest) -> Response:
 
 def digest(request: PortalRequest) -> Response:
     """Show the events of one digest that concern the subscriber's subscriptions."""
-    with request.office.connect() as connection:
-        if (subscriber := _subscriber(connection, request)) is None:
-            return _gone(request)
-        query = select(digests).filter_by(id=parse_id(request.path["digest"]))
-        stored = fetch_first(connection, Digest, query.filter_by(subscriber=subscriber.id))
-        if stored is None:
-            return show(request, UserError("subscribe.old_digest", count=rules.DIGEST_DAYS))
-        subscriptions = _subscriptions(connection, request, subscriber)
-        version = stamp(connection, request.now), stored.last_event, request.now // FRESH
+    if (subscriber := _subscriber(request)) is None:
+        return _gone(request)
+    query = select(digests).filter_by(id=parse_id(request.path["digest"]))
+    stored = fetch_first(request.db, Digest, query.filter_by(subscriber=subscriber.id))
+    if stored is None:
+        return show(request, UserError("subscribe.old_digest", count=rules.DIGEST_DAYS))
+    subscriptions = _subscriptions(request, subscriber)
+    version = stamp(request.db, request.now), stored.last_event, request.now // FRESH
     events = _timelines(request, version)[request.language].between(
         stored.first_event, stored.last_event, subscriptions
     )
@@ -122,15 +117,13 @@ def _apply(connection: Connection, request: PortalRequest, subscriber: int) -> s
     return "stopped_one"
 
 
-def _subscriber(connection: Connection, request: PortalRequest) -> Subscriber | None:
-    return store.find_by_token(connection, store.key_of(request.settings), request.path["token"])
+def _subscriber(request: PortalRequest) -> Subscriber | None:
+    return store.find_by_token(request.db, store.key_of(request.settings), request.path["token"])
 
 
-def _subscriptions(
-    connection: Connection, request: PortalRequest, subscriber: Subscriber
-) -> list[store.Subscription]:
+def _subscriptions(request: PortalRequest, subscriber: Subscriber) -> list[store.Subscription]:
     key = store.key_of(request.settings)
-    return store.subscriptions_of(connection, key, [subscriber.id])[subscriber.id]
+    return store.subscriptions_of(request.db, key, [subscriber.id])[subscriber.id]
 
 
 def _own_path(request: PortalRequest) -> str:

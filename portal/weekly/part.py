@@ -17,8 +17,7 @@ NEIGHBOURS = 4
 
 def show(request: PortalRequest) -> Response:
     """Show the week that the address names; else this week, the next published, or the last."""
-    with request.office.connect() as connection:
-        published = weeks(connection, request.now)
+    published = weeks(request.db, request.now)
     if key := request.path.get("key"):
         index = or_404(next((n for n, week in enumerate(published) if week.key == key), None))
     else:

@@ -12,8 +12,7 @@ KINDS = {"schedule": "calendars.weekly"}
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    with request.office.connect() as connection:
-        published = weeks(connection, request.now)
+    published = weeks(request.db, request.now)
     for week in published:
         for line in week.lines:
             moved = text(LANGUAGES[0], "feeds.moved") if line.moved else ""

@@ -46,9 +46,8 @@ def _load_office(request: PageRequest) -> tuple[dict[str, str], bool]:
     from office.admin.backups.repeating import papers, public  # slow to load, and used once
 
     try:
-        with request.site.office.connect() as connection:
-            titles = papers.paper_titles(connection) | public.page_titles(connection)
-            return titles, is_held(connection)
+        titles = papers.paper_titles(request.db) | public.page_titles(request.db)
+        return titles, is_held(request.db)
     except SQLAlchemyError:
         return {}, False
 

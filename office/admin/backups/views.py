@@ -151,9 +151,8 @@ def _latest_jobs(request: PageRequest) -> list[JobSummary]:
     hourly = (jobs.c.periodic == HOURLY.name) & (jobs.c.state != State.DONE)
     latest = select(func.max(jobs.c.id)).where(own | hourly)
     query = select(jobs).where(jobs.c.id.in_(latest.group_by(jobs.c.kind)))
-    with request.site.office.connect() as connection:
-        found = fetch_all(connection, StoredJob, query.order_by(jobs.c.id.desc()))
-        return [describe(request, job) for job in found]
+    found = fetch_all(request.db, StoredJob, query.order_by(jobs.c.id.desc()))
+    return [describe(request, job) for job in found]
 
 
 def make_sheet(request: PageRequest) -> Response:

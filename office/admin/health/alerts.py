@@ -90,10 +90,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if Role.ADMINISTRATOR not in request.user.roles:
         return
     language = request.user.language
-    with request.site.office.connect() as connection:
-        problems = fetch_all(
-            connection, HealthProblem, select(health_problem).order_by(health_problem.c.id)
-        )
+    problems = fetch_all(
+        request.db, HealthProblem, select(health_problem).order_by(health_problem.c.id)
+    )
     for problem in problems:
         name = catalogue(language).get(f"health.check_{problem.name}", problem.name)
         yield Todo(

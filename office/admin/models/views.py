@@ -51,10 +51,9 @@ def _section(request: PageRequest, purpose: str) -> dict[str, object]:
     """
     path = f"{MODELS_PATH}/{purpose}"
     unfinished, shown = pending_uploads(request, f"{path}/files")
-    with request.site.office.connect() as connection:
-        query = _last_download(purpose).filter_by(owner=request.session.person)
-        last = fetch_all(connection, StoredJob, query)
-        shown += [describe(request, job) for job in last if job.state != State.DONE]
+    query = _last_download(purpose).filter_by(owner=request.session.person)
+    last = fetch_all(request.db, StoredJob, query)
+    shown += [describe(request, job) for job in last if job.state != State.DONE]
     return {
         "path": path,
         "jobs": shown,

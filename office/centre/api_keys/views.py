@@ -45,8 +45,7 @@ def list_page(request: PageRequest, form: KeyForm | None = None, secret: str = "
     order = api_keys.c.revoked_on.is_not(None), api_keys.c.id.desc()
     lapsed = keys.has_lapsed(request.today).label("has_lapsed")
     query = select(api_keys, keys.MAKER.label("maker"), keys.holder().label("holder"), lapsed)
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, _ListedKey, query.order_by(*order).limit(SHOWN))
+    rows = fetch_all(request.db, _ListedKey, query.order_by(*order).limit(SHOWN))
     again = "again" in request.query
     values = {"rows": rows, "secret": secret, "portal": request.site.auth.settings.portal_url}
     names = accounts.names(request.site.auth)
@@ -60,8 +59,7 @@ def make(request: PageRequest) -> Response:
     if not form.accepted():
         return list_page(request, form)
     run_idempotent(request, lambda tx: keys.add(tx, secret, **form.data))
-    with request.site.office.connect() as connection:
-        is_new = keys.find_valid(connection, secret, form.data["purpose"])
+    is_new = keys.find_valid(request.db, secret, form.data["purpose"])
     return list_page(request, secret=secret) if is_new else request.redirect(f"{PATH}?again")
 
 

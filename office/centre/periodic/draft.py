@@ -20,8 +20,7 @@ KIND = "centre-report"
 def load_report(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the report whose id is `key`, or None if the user cannot have it."""
     id = parse_id(key)
-    with request.site.office.connect() as connection:
-        stored = connection.scalar(select(reports.c.frozen).filter_by(id=id))
+    stored = request.db.scalar(select(reports.c.frozen).filter_by(id=id))
     if stored is None or key != str(id) or not request.user.may(READ.allowed):
         return None
     frozen = snapshot.decode_report(stored)

@@ -16,11 +16,10 @@ from office.kit.today import Todo
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    with request.site.office.connect() as connection:
-        plan = plan_of(connection) if request.user.may(OFFICE) else None
-        ahead = coming(connection, plan, request.today) if plan else ()
-        ended = [(day, entry) for day, entry in ahead if entry.days[1] < request.today]
-        waiting = [(day, entry) for day, entry in ended if not _is_prepared(connection, entry)]
+    plan = plan_of(request.db) if request.user.may(OFFICE) else None
+    ahead = coming(request.db, plan, request.today) if plan else ()
+    ended = [(day, entry) for day, entry in ahead if entry.days[1] < request.today]
+    waiting = [(day, entry) for day, entry in ended if not _is_prepared(request.db, entry)]
     for day, period in waiting:
         language = request.user.language
         yield Todo(

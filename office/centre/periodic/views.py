@@ -92,10 +92,9 @@ def letterhead(site: Site) -> snapshot.Letterhead:
 def list_page(request: PageRequest) -> Response:
     query = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
     query = query.order_by(reports.c.id.desc())
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query, ROWS, path=REPORTS)
-        plan, form = mail.plan_of(connection), _plan_form(request, connection)
-        coming = sorted(mail.coming(connection, plan, request.today)) if plan else []
+    rows, paginator = paginate(request.db, request, query, ROWS, path=REPORTS)
+    plan, form = mail.plan_of(request.db), _plan_form(request, request.db)
+    coming = sorted(mail.coming(request.db, plan, request.today)) if plan else []
     values: dict[str, Any] = {"rows": [*map(_ListedReport.from_row, rows)], "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
     return render_form(request, form, "periodic/every.html", **values)
@@ -110,10 +109,9 @@ def freeze(request: PageRequest) -> Response:
     comment = "\n".join(map(tidy, request.form.get("comment", "").splitlines())).strip()
     if len(comment) > LONGEST_COMMENT:
         raise UserError("parts.too_long", count=len(comment), limit=LONGEST_COMMENT)
-    with request.site.office.connect() as connection:
-        frozen = snapshot.take(
-            connection, period, scope, request.now, letterhead(request.site), comment
-        )
+    frozen = snapshot.take(
+        request.db, period, scope, request.now, letterhead(request.site), comment
+    )
     return request.redirect(
         f"{REPORTS}/{run_idempotent(request, lambda tx: snapshot.keep(tx, frozen))}"
     )
@@ -121,18 +119,17 @@ def freeze(request: PageRequest) -> Response:
 
 def report_page(request: PageRequest) -> Response:
     """Show a report, and whether today's figures still agree with it."""
-    with request.site.office.connect() as connection:
-        report = get_or_404(connection, StoredReport, parse_id(request.path["id"]))
-        frozen = snapshot.decode_report(report.frozen)
-        period, scope = parse_period(frozen.period, request.today), parse_scope(frozen.scope)
-        figures = Figures(connection, request.today, scope)
-        changed = snapshot.differences_since(figures, period, frozen)
-        sent = fetch_all(
-            connection, ReportMail, select(mails).filter_by(report=report.id).order_by("id")
-        )
-        later = connection.scalar(select(LATER).select_from(reports).filter_by(id=report.id))
-        subject = f"{draft.KIND}:{report.id}"
-        editions = last_editions(connection, [subject])
+    report = get_or_404(request.db, StoredReport, parse_id(request.path["id"]))
+    frozen = snapshot.decode_report(report.frozen)
+    period, scope = parse_period(frozen.period, request.today), parse_scope(frozen.scope)
+    figures = Figures(request.db, request.today, scope)
+    changed = snapshot.differences_since(figures, period, frozen)
+    sent = fetch_all(
+        request.db, ReportMail, select(mails).filter_by(report=report.id).order_by("id")
+    )
+    later = request.db.scalar(select(LATER).select_from(reports).filter_by(id=report.id))
+    subject = f"{draft.KIND}:{report.id}"
+    editions = last_editions(request.db, [subject])
     values: dict[str, Any] = {"row": report, "official": paper.official_of(frozen), "sent": sent}
     values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
     values |= {"later": later, "subject": subject, "editions": editions}
@@ -146,10 +143,9 @@ def as_file(request: PageRequest) -> Response:
     kind = request.query.get("kind", "pdf")
     if kind not in paper.FORMATS:
         raise NotFound
-    with request.site.office.connect() as connection:
-        frozen = snapshot.decode_report(
-            get_or_404(connection, StoredReport, parse_id(request.path["id"])).frozen
-        )
+    frozen = snapshot.decode_report(
+        get_or_404(request.db, StoredReport, parse_id(request.path["id"])).frozen
+    )
     return download(request, make_file(paper.file_of, frozen, kind), paper.name_of(frozen, kind))
 
 

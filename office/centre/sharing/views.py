@@ -22,8 +22,7 @@ def is_offered(request: PageRequest) -> bool:
     """Return whether the menu shows the page: only in a commune that can reach a superior."""
     if not (current_profile().is_commune and request.site.auth.settings.exchanges):
         return False
-    with request.site.office.connect() as connection:
-        return is_listed_as(connection, Relation.SUPERIOR)
+    return is_listed_as(request.db, Relation.SUPERIOR)
 
 
 def page(request: PageRequest) -> Response:

@@ -41,8 +41,8 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     Devices must be manageable in a sitting, even while the office's database fails.
     """
     if request.user.may(TECHNICAL):
-        with suppress(SQLAlchemyError), request.site.office.connect() as connection:
-            return {"allowed": _allowed(connection), "address": request.origin + ON_DISPLAY}
+        with suppress(SQLAlchemyError):
+            return {"allowed": _allowed(request.db), "address": request.origin + ON_DISPLAY}
     return None
 
 

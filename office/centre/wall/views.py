@@ -65,11 +65,10 @@ def cases(request: PageRequest) -> Response:
     """Show a page of the cases that one of the wall's figures counts."""
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
-    with request.site.office.connect() as connection:
-        chosen = Selection(PageScope(connection, request), request.query)
-        paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
-        rows = chosen.rows(paginator.offset, ROWS)
-        values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}
+    chosen = Selection(PageScope(request.db, request), request.query)
+    paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
+    rows = chosen.rows(paginator.offset, ROWS)
+    values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}
     return _render_page(
         request,
         "list",

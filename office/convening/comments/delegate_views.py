@@ -25,8 +25,7 @@ class CommentForm(Form):
 def index(request: PageRequest) -> Response:
     """List the delegate's comments, and the subjects on which they can still comment."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        subjects = _user_subjects(connection, request, context)
+    subjects = _user_subjects(request.db, request, context)
     offered = [
         subject
         for subject in subjects
@@ -39,8 +38,7 @@ def index(request: PageRequest) -> Response:
 def edit(request: PageRequest) -> Response:
     """Show the form for the delegate's comment on one subject."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        subject = _get_subject(connection, request, context)
+    subject = _get_subject(request.db, request, context)
     return _page(
         request, context, subject, CommentForm(request.user.language, None, _form_values(subject))
     )

@@ -97,12 +97,9 @@ def _unread_in(request: PageRequest, context: SessionContext) -> int:
     """Count a session's unread comments that the user may see. Only organizers have any."""
     if not context.roles & ORGANIZERS:
         return 0
-    with request.site.office.connect() as connection:
-        new = (
-            select(func.count()).select_from(comments).filter_by(session=context.number, read=False)
-        )
-        if not connection.scalar(new):
-            return 0
+    new = select(func.count()).select_from(comments).filter_by(session=context.number, read=False)
+    if not request.db.scalar(new):
+        return 0
     return sum(
         not comment.read for subject in _commented(request, context) for comment in subject.comments
     )
@@ -110,10 +107,7 @@ def _unread_in(request: PageRequest, context: SessionContext) -> int:
 
 def _commented(request: PageRequest, context: SessionContext) -> list[CommentSubject]:
     """Return the subjects that have comments and that the user may know of."""
-    with request.site.office.connect() as connection:
-        subjects = subjects_of(
-            connection, context, request.user.language, findable(reader_of(request))
-        )
+    subjects = subjects_of(request.db, context, request.user.language, findable(reader_of(request)))
     return [subject for subject in subjects if subject.comments]
 
 

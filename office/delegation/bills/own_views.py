@@ -38,9 +38,8 @@ class _ListedBill(Bill, frozen=True):
 def index(request: PageRequest) -> Response:
     query = select(bills, TAKES_COMMENTS.label("is_open")).order_by(bills.c.due.desc())
     own = select(comments.c.bill).filter_by(owner=request.session.person)
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, _ListedBill, query.limit(MAX_LISTED))
-        answered = set(connection.scalars(own))
+    rows = fetch_all(request.db, _ListedBill, query.limit(MAX_LISTED))
+    answered = set(request.db.scalars(own))
     return render(request, "bills/own_list.html", bills=rows, answered=answered)
 
 
@@ -48,11 +47,10 @@ def detail(request: PageRequest) -> Response:
     """Show a bill with the member's own comments, or save a comment."""
     if save_comment(request):
         return request.redirect(request.user.path)
-    with request.site.office.connect() as connection:
-        bill = get_bill(request, connection)
-        form = build_form(request, connection)
-        rows = [row for row in comments_on(connection, bill) if may_edit(request, row)]
-        is_locked = active_edition(connection, subject_of(bill)) is not None
+    bill = get_bill(request, request.db)
+    form = build_form(request, request.db)
+    rows = [row for row in comments_on(request.db, bill) if may_edit(request, row)]
+    is_locked = active_edition(request.db, subject_of(bill)) is not None
     return render_form(
         request,
         form,
@@ -68,8 +66,7 @@ def detail(request: PageRequest) -> Response:
 
 def file(request: PageRequest) -> Response:
     """Send one of a bill's attachments."""
-    with request.site.office.connect() as connection:
-        bill = get_bill(request, connection)
+    bill = get_bill(request, request.db)
     files = {row.id: row for row in BILLS.attachments.panel(request, bill.as_dict()).files}
     attachment = or_404(files.get(parse_id(request.path["file"])))
     return send_file(request, attachment.file, attachment.name)

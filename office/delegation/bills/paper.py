@@ -23,11 +23,10 @@ def load_report(request: PageRequest, key: str) -> PaperDraft | None:
     Return None if there is no such bill, or the user does not work for the National Assembly
     delegation.
     """
-    with request.site.office.connect() as connection:
-        bill = fetch_first(connection, Bill, bills.select().filter_by(id=parse_id(key)))
-        if bill is None or key != str(bill.id) or not serves_delegation(request):
-            return None
-        comments = comments_on(connection, bill)
+    bill = fetch_first(request.db, Bill, bills.select().filter_by(id=parse_id(key)))
+    if bill is None or key != str(bill.id) or not serves_delegation(request):
+        return None
+    comments = comments_on(request.db, bill)
     body = Issuer(DELEGATION, "", request.site.council()).letterhead
     opening = say("bills.paper_opening", body=body, title=bill.title, count=len(comments))
     basis = bill.basis and say("bills.paper_basis", basis=bill.basis.rstrip(".,;"))

@@ -43,12 +43,11 @@ def detail(request: PageRequest) -> Response:
     """Show a draft law, and add a comment or change the one in the query."""
     if save_comment(request):
         return request.redirect(request.user.path)
-    with request.site.office.connect() as connection:
-        bill = get_bill(request, connection)
-        form = build_form(request, connection)
-        rows = comments_on(connection, bill)
-        subject = subject_of(bill)
-        editions = last_editions(connection, [subject])
+    bill = get_bill(request, request.db)
+    form = build_form(request, request.db)
+    rows = comments_on(request.db, bill)
+    subject = subject_of(bill)
+    editions = last_editions(request.db, [subject])
     return render_form(
         request,
         form,
@@ -75,8 +74,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not acts_for_office(request):
         answered = select(comments.c.bill).filter_by(owner=request.session.person)
         query = query.where(bills.c.id.not_in(answered), bills.c.due >= request.today)
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, Bill, query.order_by(bills.c.due.desc()).limit(MAX_TODOS))
+    rows = fetch_all(request.db, Bill, query.order_by(bills.c.due.desc()).limit(MAX_TODOS))
     t = partial(text, request.user.language)
     for bill in rows:
         yield Todo(

@@ -119,17 +119,16 @@ def _save_response(request: PageRequest, key: dict[str, Any], answer: tuple[str,
 def _load_comparison(request: PageRequest) -> VersionComparison:
     """Compare the version in the address with the one in `?with=`, or else the one before it."""
     allowed, wanted = findable(reader_of(request)), parse_id(request.query.get("with", ""))
-    with request.site.office.connect() as connection:
-        new = version_in_office(connection, request.path["version"], reader_of(request))
-        before = allowed & (versions.c.document == new.document) & (versions.c.number < new.number)
-        earlier = fetch_all(
-            connection, VersionDetails, select_versions(before).order_by(versions.c.number)
-        )
-        if not earlier:
-            raise UserError("compare.first_version")
-        old = next((row for row in earlier if row.number == wanted), earlier[-1])
-        rows = connection.execute(select(responses).filter_by(version=new.id))
-        answers = {row.line: (row.verdict, row.text) for row in rows}
+    new = version_in_office(request.db, request.path["version"], reader_of(request))
+    before = allowed & (versions.c.document == new.document) & (versions.c.number < new.number)
+    earlier = fetch_all(
+        request.db, VersionDetails, select_versions(before).order_by(versions.c.number)
+    )
+    if not earlier:
+        raise UserError("compare.first_version")
+    old = next((row for row in earlier if row.number == wanted), earlier[-1])
+    rows = request.db.execute(select(responses).filter_by(version=new.id))
+    answers = {row.line: (row.verdict, row.text) for row in rows}
     office, settings = request.site.office, request.site.auth.settings
     was, now = (load_source(office, settings, side.rendition) for side in (old, new))
     is_ready = {old.rendition_state, new.rendition_state} == {"ready"}

@@ -111,9 +111,8 @@ def _notify_approvers(tx: Change, context: SessionContext, count: int) -> None:
 
 def _ask_where(request: PageRequest, context: SessionContext) -> Response:
     """Show the form that asks for the item to move the chosen versions to."""
-    with request.site.office.connect() as connection:
-        places = places_in(request.user.language, folders_of(connection, request, context))
-        chosen = selected_versions(connection, request, context)
+    places = places_in(request.user.language, folders_of(request.db, request, context))
+    chosen = selected_versions(request.db, request, context)
     return render_page(request, "move", context.roles, held=context, places=places, rows=chosen)
 
 

@@ -22,10 +22,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     t = partial(text, request.user.language)
     if not context.roles & KEEPERS:
         return
-    with request.site.office.connect() as connection:
-        folders = [
-            folder for folder in folders_of(connection, request, context) if not folder.stray
-        ]
+    folders = [folder for folder in folders_of(request.db, request, context) if not folder.stray]
     papers = [paper for paper in papers_in(folders) if paper.is_living]
     issued, partly = sum(paper.is_sent for paper in papers), len(partly_sent(papers))
     waiting = len(papers) - issued - partly

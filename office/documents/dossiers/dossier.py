@@ -38,19 +38,18 @@ def show_dossier(
     request: PageRequest, context: SessionContext, item: str, name: str = "dossier", **more: Any
 ) -> Response:
     """Answer with a dossier, or with a template that extends it."""
-    with request.site.office.connect() as connection:
-        folder = folder_of(connection, request, context, item)
-        rows = [version for paper in folder.papers for version in paper.versions]
-        sent = [version for version in rows if version.issued_at]
-        values = {
-            "folder": folder,
-            "reach": reach_of(connection, context.meeting, sent),
-            "changes": changes_of(connection, [version.id for version in rows]),
-            "story": document_history(connection, folder.papers),
-            "kept": _count_stored(connection, context.number, item)
-            if folder.withheld == "paper"
-            else 0,
-        }
+    folder = folder_of(request.db, request, context, item)
+    rows = [version for paper in folder.papers for version in paper.versions]
+    sent = [version for version in rows if version.issued_at]
+    values = {
+        "folder": folder,
+        "reach": reach_of(request.db, context.meeting, sent),
+        "changes": changes_of(request.db, [version.id for version in rows]),
+        "story": document_history(request.db, folder.papers),
+        "kept": _count_stored(request.db, context.number, item)
+        if folder.withheld == "paper"
+        else 0,
+    }
     about = {
         "life": timeline_of(context.meeting, folder),
         "names": accounts.names(request.site.auth),

@@ -50,8 +50,7 @@ class FactsForm(Form):
 def index(request: PageRequest) -> Response:
     """Show the form, with the errors of a submitted one."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        version, form = _form(connection, request, context)
+    version, form = _form(request.db, request, context)
     if request.form:
         form.accepted()
     return render_page(request, "edit", context.roles, held=context, version=version, form=form)

@@ -57,11 +57,10 @@ class Circle(NamedTuple):
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the form for issuing the chosen versions, with proposed recipients."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        issuable = _issuable(connection, request, context)
-        named = recipients_by_document(connection, issuable)
-        circles = _circles(connection, request, context.meeting)
-        papers = papers_in(folders_of(connection, request, context))
+    issuable = _issuable(request.db, request, context)
+    named = recipients_by_document(request.db, issuable)
+    circles = _circles(request.db, request, context.meeting)
+    papers = papers_in(folders_of(request.db, request, context))
     chosen = {version.document for version in issuable}
     needed = [paper for paper in papers if paper.for_voters and paper.latest.document in chosen]
     left_out = max((paper.left_out for paper in needed), default=0)

@@ -32,10 +32,9 @@ BY_STANDING = {
 def index(request: PageRequest) -> Response:
     """Show the view of `?view=`, narrowed by `?q=` and `?kind=`."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        folders = folders_of(connection, request, context)
-        issued = [paper.issued for paper in papers_in(folders) if paper.issued]
-        reach = reach_of(connection, context.meeting, issued)
+    folders = folders_of(request.db, request, context)
+    issued = [paper.issued for paper in papers_in(folders) if paper.issued]
+    reach = reach_of(request.db, context.meeting, issued)
     unopened = {
         row.document for row in before_votes(context.meeting, folders) if reach[row.id].unopened
     }

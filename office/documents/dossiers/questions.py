@@ -47,8 +47,7 @@ class Confirmation(NamedTuple):
     def ask(self, request: PageRequest, refusal: UserError | None = None) -> Response:
         """Show the dialog over the version's dossier."""
         context = get_session(request)
-        with request.site.office.connect() as connection:
-            paper, version = self._require_state(*get_version(connection, request, context))
+        paper, version = self._require_state(*get_version(request.db, request, context))
         typed = {"typed": request.form, "longest": MAX_REASON_LENGTH, "refusal": refusal}
         return show_dossier(
             request, context, version.item, self.name, about=paper, version=version, **typed

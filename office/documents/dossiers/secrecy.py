@@ -40,8 +40,7 @@ IS_ON_PORTAL: Hook[Callable[[PageRequest, int, str, Collection[int]], bool]] = H
 def ask_about_document(request: PageRequest) -> Response:
     """Ask the user to confirm that a document is to be erased as a state secret."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        paper, version = get_version(connection, request, context)
+    paper, version = get_version(request.db, request, context)
     renditions = [other.rendition for other in paper.versions]
     public = _is_on_portal(request, context, version.item, renditions)
     return show_dossier(

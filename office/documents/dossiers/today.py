@@ -7,7 +7,7 @@ left the agenda. A partial one was released, but not to all the delegates who ne
 from collections import Counter
 from collections.abc import Iterator
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -44,10 +44,9 @@ def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
     """Yield a session's todos: one for each view with waiting documents, and one for
     unopened ones.
     """
-    with request.site.office.connect() as connection:
-        folders = folders_of(connection, request, context)
-        unopened = list(_unopened_todo(connection, request, context, folders))
-        counts = _counts(connection, request, context) | _count_partial(folders)
+    folders = folders_of(request.db, request, context)
+    unopened = list(_unopened_todo(request, context, folders))
+    counts = _counts(request, context) | _count_partial(folders)
     for view, count in counts.items():
         yield Todo(
             title=text(request.user.language, f"dossiers.todo_{view}", count=count),
@@ -63,12 +62,11 @@ def count(request: PageRequest) -> int:
     """Return how many documents of the next session wait for a step by the user."""
     if (context := get_next_session(request)) is None or not _is_concerned(context):
         return 0
-    with request.site.office.connect() as connection:
-        counts = _counts(connection, request, context)
-        # Every page asks, and few sessions have a document that is not for all.
-        restricted = select(documents.c.id).filter_by(session=context.number, to_all=False)
-        if connection.scalar(restricted.limit(1)):
-            counts |= _count_partial(folders_of(connection, request, context))
+    counts = _counts(request, context)
+    # Every page asks, and few sessions have a document that is not for all.
+    restricted = select(documents.c.id).filter_by(session=context.number, to_all=False)
+    if request.db.scalar(restricted.limit(1)):
+        counts |= _count_partial(folders_of(request.db, request, context))
     return sum(count for view, count in counts.items() if _is_users_turn(context, view))
 
 
@@ -83,14 +81,12 @@ def _is_users_turn(context: SessionContext, view: str) -> bool:
     return bool(context.roles & (APPROVERS if view == "submitted" else KEEPERS))
 
 
-def _counts(
-    connection: Connection, request: PageRequest, context: SessionContext
-) -> dict[str, int]:
+def _counts(request: PageRequest, context: SessionContext) -> dict[str, int]:
     """Count the waiting documents by view. A withdrawn one does not count as stray."""
     filed = {"", *numbers_of(context.meeting)}
     counts: Counter[str] = Counter()
     for (item, version_status), count in count_by_status(
-        connection, in_session(request, context)
+        request.db, in_session(request, context)
     ).items():
         view = next(view for view, statuses in BY_STANDING.items() if version_status in statuses)
         counts[view if item in filed or view == "withdrawn" else "stray"] += count
@@ -105,14 +101,14 @@ def _count_partial(folders: list[Folder]) -> dict[str, int]:
 
 
 def _unopened_todo(
-    connection: Connection, request: PageRequest, context: SessionContext, folders: list[Folder]
+    request: PageRequest, context: SessionContext, folders: list[Folder]
 ) -> Iterator[Todo]:
     """Yield one todo if delegates have not opened the text of the next vote.
 
     It counts as waiting for them until the day before the vote.
     """
     to_vote_on, language = before_votes(context.meeting, folders), request.user.language
-    reach = reach_of(connection, context.meeting, to_vote_on) if to_vote_on else {}
+    reach = reach_of(request.db, context.meeting, to_vote_on) if to_vote_on else {}
     if not (to_vote_on := [version for version in to_vote_on if reach[version.id].unopened]):
         return
     first, now = to_vote_on[0], localtime(request.now).date()

@@ -33,19 +33,18 @@ PAUSE_MINUTES = 60  # two clerks must not mail the same people twice
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        version = _get_issued_version(connection, request, context)
-        folder = folder_of(connection, request, context, version.item)
-        issued = [paper.issued for paper in folder.papers if paper.issued]
-        waiting = _yet_to_open(connection, context, version)
-        values = {
-            "groups": by_group(context.meeting, audience_of(connection, context.meeting, version)),
-            "waiting": waiting,
-            "mailed": _reachable_by_mail(connection, request, waiting),
-            "reminded": _last_reminded_at(connection, version),
-            "issued": issued,
-            "reach": reach_of(connection, context.meeting, issued),
-        }
+    version = _get_issued_version(request.db, request, context)
+    folder = folder_of(request.db, request, context, version.item)
+    issued = [paper.issued for paper in folder.papers if paper.issued]
+    waiting = _yet_to_open(request.db, context, version)
+    values = {
+        "groups": by_group(context.meeting, audience_of(request.db, context.meeting, version)),
+        "waiting": waiting,
+        "mailed": _reachable_by_mail(request.db, request, waiting),
+        "reminded": _last_reminded_at(request.db, version),
+        "issued": issued,
+        "reach": reach_of(request.db, context.meeting, issued),
+    }
     voting = awaits_vote(context.meeting, folder)
     vote_day = (
         day_of(context.meeting, voting_item(context.meeting, version.item)) if voting else None

@@ -42,15 +42,14 @@ def read(request: PageRequest) -> Response:
     """Show the page of `?page=`, or else the first that has the words of `?q=`."""
     raw_value = clean_query(request.query.get("q", ""))
     query = parse(raw_value)
-    with request.site.office.connect() as connection:
-        version = _get_version(connection, request)
-        hits = _pages_with(connection, version.rendition, query)
-        wanted = parse_id(request.query.get("page", "").strip()) or next(iter(hits), 1)
-        number = max(1, min(wanted, version.pages))
-        page = find_page(connection, version.rendition, number)
-        tiles = tile_grids(connection, version.rendition).get(number)
-        paper = _get_paper(connection, request, version)
-        changes = changes_of(connection, [version.id for version in paper.versions])
+    version = _get_version(request)
+    hits = _pages_with(request.db, version.rendition, query)
+    wanted = parse_id(request.query.get("page", "").strip()) or next(iter(hits), 1)
+    number = max(1, min(wanted, version.pages))
+    page = find_page(request.db, version.rendition, number)
+    tiles = tile_grids(request.db, version.rendition).get(number)
+    paper = _get_paper(request, version)
+    changes = changes_of(request.db, [version.id for version in paper.versions])
     about = {"paper": paper, "changes": changes, "names": accounts.names(request.site.auth)}
     about["sections"] = load_sections(request, Slot.VERSION, f"version:{version.id}")
     shown: dict[str, object] = {
@@ -75,25 +74,22 @@ def read(request: PageRequest) -> Response:
 
 def original(request: PageRequest) -> Response:
     """Send the original file, once it has been checked for secrecy stamps and viruses."""
-    with request.site.office.connect() as connection:
-        version = _get_version(connection, request)
+    version = _get_version(request)
     if version.rendition_state != "ready":
         raise UserError("documents.not_ready")
     assert version.source is not None  # a ready rendition has its original
     return send_file(request, version.source, version.name)
 
 
-def _get_version(connection: Connection, request: PageRequest) -> VersionWithOutline:
+def _get_version(request: PageRequest) -> VersionWithOutline:
     """Return the version in the address. From a tablet, only leading roles may see it here."""
-    version = version_in_office(connection, request.path["version"], reader_of(request))
+    version = version_in_office(request.db, request.path["version"], reader_of(request))
     if request.session.door is Door.SEAT and not request.user.roles_in(version.session) & LEADING:
         raise NotFound
     return version
 
 
-def _get_paper(
-    connection: Connection, request: PageRequest, version: VersionDetails
-) -> FiledDocument:
+def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
     """Return a version's document, with all its versions that the user may see.
 
     For an organizer of a session that has not closed, a restricted document also says how many
@@ -105,12 +101,12 @@ def _get_paper(
         version.session not in schedule.private and request.user.roles_in(version.session) & KEEPERS
     )
     if is_ahead and is_organizer and not version.to_all:
-        folders = folders_of(connection, request, get_session_by_number(request, version.session))
+        folders = folders_of(request.db, request, get_session_by_number(request, version.session))
         return next(
             paper for paper in papers_in(folders) if paper.latest.document == version.document
         )
     visible = findable(reader_of(request)) & (versions.c.document == version.document)
-    return papers_where(connection, visible)[0]
+    return papers_where(request.db, visible)[0]
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:

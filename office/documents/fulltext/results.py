@@ -118,8 +118,7 @@ def filter_choices(
 ) -> dict[str, list[tuple[str, str]]]:
     """Return the values and labels that each filter of the search form offers."""
     query = select(documents.c.body).select_from(SHELF).where(allowed, documents.c.body != "")
-    with request.site.office.connect() as connection:
-        bodies = connection.scalars(query.distinct().limit(MOST_BODIES)).all()
+    bodies = request.db.scalars(query.distinct().limit(MOST_BODIES)).all()
     t, context = partial(text, request.user.language), get_next_session(request)
     meeting = known_meeting(request, context.number, context.meeting) if context else Meeting()
     return {

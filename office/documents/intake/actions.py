@@ -48,8 +48,7 @@ def decide(request: PageRequest) -> Response:
     if name not in _ACTS:
         raise NotFound
     action, stages, view = _ACTS[name]
-    with request.site.office.connect() as connection:
-        file = get_arrival(connection, request, context, *Stage)
+    file = get_arrival(request, context, *Stage)
     try:
         if file.stage in stages:
             action(request, context, file)
@@ -98,8 +97,7 @@ def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> Non
 def _accept_version(request: PageRequest, context: SessionContext, file: Arrival) -> None:
     """File it as a new version of the proposed document, with the typed or a default reason."""
     reason = within(tidy(request.form.get("reason", "")), LONGEST_REASON)
-    with request.site.office.connect() as connection:
-        proposal = propose(connection, file, points_of(context.meeting))
+    proposal = propose(request.db, file, points_of(context.meeting))
     default_reason = text(request.site.auth.settings.language, proposal.reason)
     with change(request.site.office, request.acting_user, request.now) as tx:
         file_as_version(tx, file, proposal, reason or default_reason)

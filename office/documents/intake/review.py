@@ -7,7 +7,7 @@ another draft of it.
 """
 
 from msgspec import structs
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.web.requests import PageRequest
 from office.documents.intake.agenda import points_of
@@ -32,12 +32,10 @@ class FactsForm(Form):
     body = TextField("intake.body", longest=400)
 
 
-def review_of(
-    connection: Connection, request: PageRequest, context: SessionContext, file: Arrival
-) -> dict[str, object]:
+def review_of(request: PageRequest, context: SessionContext, file: Arrival) -> dict[str, object]:
     """Return the values of `review.html`; after a refused form, with what was typed."""
     points = points_of(known_session(request, context).meeting)
-    proposal = propose(connection, file, points)
+    proposal = propose(request.db, file, points)
     guessed = structs.asdict(proposal.facts(context.number, ""))
     form = FactsForm(request.user.language, request.form or None, None if request.form else guessed)
     if request.form:
@@ -54,18 +52,16 @@ def review_of(
         "item": request.form.get("item", offered[0].item),
         "other": request.form.get("other", ""),
         "typed_reason": request.form.get("reason", ""),
-        "page": connection.execute(first).first(),
-        **_twin_and_ways(connection, request, file, proposal),
+        "page": request.db.execute(first).first(),
+        **_twin_and_ways(request, file, proposal),
     }
 
 
-def _twin_and_ways(
-    connection: Connection, request: PageRequest, file: Arrival, proposal: Proposal
-) -> dict[str, object]:
+def _twin_and_ways(request: PageRequest, file: Arrival, proposal: Proposal) -> dict[str, object]:
     """Return the document or file that it resembles, and the possible ways, the likeliest first."""
-    document = document_in(connection, request, file.session, proposal.document)
+    document = document_in(request, file.session, proposal.document)
     twin = proposal.twin.rendition if proposal.twin else None
-    name = connection.scalar(select(renditions.c.name).filter_by(id=twin))
+    name = request.db.scalar(select(renditions.c.name).filter_by(id=twin))
     twin_name = name if document or not proposal.document else None
     open_ways = {Way.VERSION: document, Way.ASIDE: twin_name, Way.DOCUMENT: document or twin_name}
     ways = sorted(filter(open_ways.get, Way), key=lambda way: way is not proposal.way)

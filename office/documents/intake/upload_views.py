@@ -6,7 +6,7 @@ A delivery says who sends the files, and for which session, agenda item or docum
 import secrets
 
 from msgspec import to_builtins
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
@@ -41,17 +41,15 @@ def begin(request: PageRequest) -> Response:
     return start_upload(request, RECEIVE, to_builtins(delivery))
 
 
-def document_in(
-    connection: Connection, request: PageRequest, session: int, document: int | None
-) -> VersionDetails | None:
+def document_in(request: PageRequest, session: int, document: int | None) -> VersionDetails | None:
     """Return a version of a session's document, if the visitor may see one."""
     wanted = (documents.c.id == document) & (documents.c.session == session)
     return fetch_first(
-        connection, VersionDetails, select_versions(findable(reader_of(request)) & wanted)
+        request.db, VersionDetails, select_versions(findable(reader_of(request)) & wanted)
     )
 
 
-def stalled(connection: Connection, request: PageRequest, session: int) -> list[PendingUpload]:
+def stalled(request: PageRequest, session: int) -> list[PendingUpload]:
     """Return the visitor's uploads that have stopped half-way."""
     unfinished = {
         "owner": request.session.person,
@@ -61,7 +59,7 @@ def stalled(connection: Connection, request: PageRequest, session: int) -> list[
     quiet = (
         select(uploads).filter_by(**unfinished).where(uploads.c.updated_at < request.now - STALLED)
     )
-    return fetch_all(connection, PendingUpload, quiet.order_by(uploads.c.updated_at))
+    return fetch_all(request.db, PendingUpload, quiet.order_by(uploads.c.updated_at))
 
 
 def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
@@ -72,13 +70,12 @@ def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
         raise UserError("intake.undeclared")
     points, item = points_of(context.meeting), request.query.get("item", "")
     document = parse_id(request.query.get("document", "")) or None
-    with request.site.office.connect() as connection:
-        if document and not document_in(connection, request, context.number, document):
-            raise UserError("intake.document_gone")
-        if item and item not in (point.id for point in points):
-            raise UserError("intake.item_gone")
-        if connection.scalar(select(paper_items.c.id).filter_by(session=context.number, item=item)):
-            raise UserError("documents.paper_only")
+    if document and not document_in(request, context.number, document):
+        raise UserError("intake.document_gone")
+    if item and item not in (point.id for point in points):
+        raise UserError("intake.item_gone")
+    if request.db.scalar(select(paper_items.c.id).filter_by(session=context.number, item=item)):
+        raise UserError("documents.paper_only")
     store_agenda(request.site.office, context.number, points)
     placed = item_in_path(request.form.get("path", "")[-1000:], points)
     session, owner = context.number, request.session.person

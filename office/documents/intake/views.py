@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
@@ -74,13 +74,12 @@ def render_view(
     status: int = 200,
 ) -> Response:
     """Render the page with the tab and the file that `query` names, and any `error`."""
-    with request.site.office.connect() as connection:
-        values = _shared_values(connection, request, context, query)
-        view = values["view"]
-        listed = select_arrivals(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
-        files = fetch_all(connection, Arrival, listed)
-        values |= _details(connection, request, context, view, _current(files, query))
-        unattended = needs_sorting(connection)
+    values = _shared_values(request, context, query)
+    view = values["view"]
+    listed = select_arrivals(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
+    files = fetch_all(request.db, Arrival, listed)
+    values |= _details(request, context, view, _current(files, query))
+    unattended = needs_sorting(request.db)
     if unattended:  # somebody has resumed a rendition from the list of jobs
         with write(request.site.office) as connection:
             queue_sorting_if_needed(connection)
@@ -90,13 +89,11 @@ def render_view(
     )
 
 
-def _overview(
-    connection: Connection, request: PageRequest, session: int, view: str
-) -> dict[str, Any]:
+def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
     """Return the template values about all files: the count of each view, and the view to open."""
-    stages = count_by_stage(connection, session)
-    stalled = upload_views.stalled(connection, request, session)
-    arriving = arriving_uploads(connection, session)
+    stages = count_by_stage(request.db, session)
+    stalled = upload_views.stalled(request, session)
+    arriving = arriving_uploads(request.db, session)
     counts = {name: sum(stages[stage] for stage in in_view) for name, in_view in VIEWS.items()}
     counts["failed"] += len(stalled)
     counts["reading"] += len(arriving)
@@ -110,27 +107,27 @@ def _overview(
         "counts": counts,
         "stalled": stalled,
         "arriving": arriving,
-        "latest": fetch_first(connection, Arrival, newest),
+        "latest": fetch_first(request.db, Arrival, newest),
     }
 
 
 def _shared_values(
-    connection: Connection, request: PageRequest, context: SessionContext, query: Mapping[str, str]
+    request: PageRequest, context: SessionContext, query: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the template values that every view needs."""
     path, revised = intake_path(context.number), parse_id(query.get("document", ""))
-    return _overview(connection, request, context.number, query.get("view", "")) | {
+    return _overview(request, context.number, query.get("view", "")) | {
         "held": context,
         "path": path,
         "back": f"{path}?{urlencode(query)}",
         "hints": urlencode({name: query[name] for name in ("item", "document") if query.get(name)}),
         "junk": JUNK,
         "missing": missing_parts(),
-        "unread": len(unread_scans(connection, retained_renditions(context.number))),
+        "unread": len(unread_scans(request.db, retained_renditions(context.number))),
         "why_of": why_of,
         "points": {point.id: point for point in points_of(known_session(request, context).meeting)},
         "for_item": query.get("item", ""),
-        "for_document": upload_views.document_in(connection, request, context.number, revised),
+        "for_document": upload_views.document_in(request, context.number, revised),
     }
 
 
@@ -144,7 +141,6 @@ def _current(files: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | No
 
 
 def _details(
-    connection: Connection,
     request: PageRequest,
     context: SessionContext,
     view: str,
@@ -152,27 +148,25 @@ def _details(
 ) -> dict[str, object]:
     """Return the further template values of one view."""
     if view == "review" and current:
-        return review_of(connection, request, context, current)
+        return review_of(request, context, current)
     if view == "reading":
         reading = select(
             select_arrivals(in_stage(context.number, Stage.READING)).subquery().c.rendition
         )
-        return {"made": pages_read(connection, reading)}
+        return {"made": pages_read(request.db, reading)}
     if view == "filed":
         visible = findable(reader_of(request)) & (documents.c.session == context.number)
         query = select_versions(visible).order_by(versions.c.id)
-        filed = fetch_all(connection, VersionDetails, query)
+        filed = fetch_all(request.db, VersionDetails, query)
         return {"filed": {version.rendition: version for version in filed}}
     held = {"held_path": held_path, "deciders": (request.session.person, HUB_ACTOR)}
     return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS, **held}
 
 
-def get_arrival(
-    connection: Connection, request: PageRequest, context: SessionContext, *stages: Stage
-) -> Arrival:
+def get_arrival(request: PageRequest, context: SessionContext, *stages: Stage) -> Arrival:
     """Return the file in the address, if it is this session's and in one of these stages."""
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
-    if file := find_arrival(connection, wanted):
+    if file := find_arrival(request.db, wanted):
         return file
     raise NotFound
 
@@ -183,10 +177,9 @@ def picture(request: PageRequest) -> Response:
     Once it is filed, `access` decides instead.
     """
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        file = get_arrival(connection, request, context, Stage.REVIEW)
-        first_page = select(pages.c.picture).filter_by(rendition=file.rendition, number=1)
-        digest = connection.scalar(first_page)
+    file = get_arrival(request, context, Stage.REVIEW)
+    first_page = select(pages.c.picture).filter_by(rendition=file.rendition, number=1)
+    digest = request.db.scalar(first_page)
     return Response(
         read_stored_file(request.site.auth.settings, digest or "none"), media_type="image/webp"
     )
@@ -195,8 +188,7 @@ def picture(request: PageRequest) -> Response:
 def pdf(request: PageRequest) -> Response:
     """Send the PDF of a file in review."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        file = get_arrival(connection, request, context, Stage.REVIEW)
+    file = get_arrival(request, context, Stage.REVIEW)
     assert file.pdf is not None  # a file reaches review only with a ready rendition
     return send_file(
         request, file.pdf, f"{file.name.rpartition('.')[0] or file.name}.pdf", inline=True
@@ -206,8 +198,7 @@ def pdf(request: PageRequest) -> Response:
 def failures(request: PageRequest) -> Response:
     """Answer with the failures as plain text, to be sent to whoever sent the files."""
     context, language = get_session(request), request.user.language
-    with request.site.office.connect() as connection:
-        files = list_arrivals(connection, in_stage(context.number, *TROUBLE))
+    files = list_arrivals(request.db, in_stage(context.number, *TROUBLE))
     lines = (_failure_line(language, file) for file in files)
     name = text(language, "intake.failures_name")
     return download(request, "".join(lines).encode("utf-8-sig"), f"{name}.txt")
@@ -241,6 +232,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _count_waiting(request: PageRequest, session: int) -> tuple[int, int]:
     """Return how many files of a session are in review, and how many are in trouble."""
-    with request.site.office.connect() as connection:
-        stages = count_by_stage(connection, session)
+    stages = count_by_stage(request.db, session)
     return stages[Stage.REVIEW], sum(stages[stage] for stage in TROUBLE)

@@ -6,7 +6,7 @@ Notes are stored sealed, that is encrypted. Ink is what the person drew on a pag
 from itertools import groupby
 
 from msgspec import Struct, json
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -60,11 +60,10 @@ def export(request: PageRequest) -> Response:
         query = query.where(documents.c.id == parse_id(request.query["document"]))
     order = documents.c.session.desc().nulls_first(), documents.c.id, versions.c.number
     chapters: list[Chapter] = []
-    with request.site.office.connect() as connection:
-        sealed_notes = fetch_all(connection, _SealedNote, query.order_by(*order))
-        for _, group in groupby(sealed_notes, lambda note: note.version):
-            max_pictures = MOST_PICTURES - sum(len(chapter.pictures) for chapter in chapters)
-            chapters.append(_chapter(request, connection, notebook, [*group], max_pictures))
+    sealed_notes = fetch_all(request.db, _SealedNote, query.order_by(*order))
+    for _, group in groupby(sealed_notes, lambda note: note.version):
+        max_pictures = MOST_PICTURES - sum(len(chapter.pictures) for chapter in chapters)
+        chapters.append(_chapter(request, notebook, [*group], max_pictures))
     language = request.user.language
     created = make_file(notes_as_docx, _labels(language), chapters)
     return download(request, created, f"{text(language, 'notes.title')}.docx")
@@ -81,7 +80,6 @@ def _labels(language: str) -> dict[str, str]:
 
 def _chapter(
     request: PageRequest,
-    connection: Connection,
     notebook: Notebook,
     group: list[_SealedNote],
     max_pictures: int,
@@ -93,7 +91,7 @@ def _chapter(
     # The pages of a withdrawn version stay withdrawn; the person's own words and quotes do not.
     allowed = readable_in_meeting(notebook.reader) & (versions.c.id == group[0].version)
     listed = select(pages.c.number, pages.c.picture).select_from(SHELF.join(pages))
-    result = connection.execute(listed.where(allowed, pages.c.number.in_(inked))).all()
+    result = request.db.execute(listed.where(allowed, pages.c.number.in_(inked))).all()
     pictures = {
         number: read_stored_file(request.site.auth.settings, digest) for number, digest in result
     }

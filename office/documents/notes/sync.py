@@ -49,9 +49,8 @@ def sync(request: PageRequest) -> Response:
             revision = notebook.next_revision(connection)
             refusals = [_save(connection, notebook, edit, revision) for edit in sent.edits]
     messages = [refusal and error_message(request.user.language, refusal) for refusal in refusals]
-    with request.site.office.connect() as connection:
-        has_notes = connection.scalar(notebook.shown(notes.c.id).limit(1)) is not None  # to export
-        news = _version_updates(connection, notebook, sent)
+    has_notes = request.db.scalar(notebook.shown(notes.c.id).limit(1)) is not None  # to export
+    news = _version_updates(request.db, notebook, sent)
     return json_response({"refused": messages, "versions": news, "some": has_notes})
 
 

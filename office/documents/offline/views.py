@@ -88,8 +88,7 @@ def _offline_key(request: PageRequest) -> Key:
     can open older copies.
     """
     key = request.site.auth.key
-    with request.site.office.connect() as connection:
-        partings = list_partings(connection, request.session.person)
+    partings = list_partings(request.db, request.session.person)
     return key.derive("parted", str(partings[-1].id).encode()) if partings else key
 
 
@@ -119,16 +118,15 @@ def pack(request: PageRequest) -> Response:
     person = request.session.person
     if rules.is_sitting(meeting) and not _TURNS.admit(person, time.monotonic()):
         return Response(status_code=503)
-    with request.site.office.connect() as connection:
-        version = version_for(connection, request.path["version"], readable(reader))
-        wanted = select(*pages.c["number", "picture", "thumbnail", "paragraphs"]).where(
-            pages.c.rendition == version.rendition, pages.c.number >= parse_id(request.path["page"])
-        )
-        packed = fetch_all(connection, _PackedPage, wanted.order_by("number").limit(PACK))
-        tiled, tiles = tile_grids(connection, version.rendition), dict[str, str]()
-        if first := next((page.number for page in packed if page.number in tiled), None):
-            packed = [page for page in packed if page.number <= first]  # one map fills a pack
-            tiles = tile_digests(connection, version.rendition, first)
+    version = version_for(request.db, request.path["version"], readable(reader))
+    wanted = select(*pages.c["number", "picture", "thumbnail", "paragraphs"]).where(
+        pages.c.rendition == version.rendition, pages.c.number >= parse_id(request.path["page"])
+    )
+    packed = fetch_all(request.db, _PackedPage, wanted.order_by("number").limit(PACK))
+    tiled, tiles = tile_grids(request.db, version.rendition), dict[str, str]()
+    if first := next((page.number for page in packed if page.number in tiled), None):
+        packed = [page for page in packed if page.number <= first]  # one map fills a pack
+        tiles = tile_digests(request.db, version.rendition, first)
     in_own_session = version.session == reader.session
     if not (packed and in_own_session and rules.may_keep(version.offline, meeting)):
         raise NotFound

@@ -49,8 +49,7 @@ def decide(request: PageRequest) -> Response:
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each file that waits for the user's answer."""
     language = request.user.language
-    with request.site.office.connect() as connection:
-        waiting = connection.execute(_held_for(request)).all()
+    waiting = request.db.execute(_held_for(request)).all()
     for held in waiting:
         title, act = text(language, "intake.doubt_stamp"), text(language, "pipeline.held_answer")
         yield Todo(title=title, detail=held.name, path=held_path(held.id), act=act, urgent=True)
@@ -58,8 +57,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _get_held(request: PageRequest) -> Row[Any]:
     wanted = _held_for(request).where(renditions.c.id == parse_id(request.path["rendition"]))
-    with request.site.office.connect() as connection:
-        return or_404(connection.execute(wanted).first())
+    return or_404(request.db.execute(wanted).first())
 
 
 def _held_for(request: PageRequest) -> Select[*tuple[Any, ...]]:

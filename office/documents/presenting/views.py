@@ -28,8 +28,7 @@ def presentable(request: PageRequest) -> Response:
     """List what may be presented in the screen's session."""
     session = screen_session(request)
     reader = least_privileged_reader(session, request.site)
-    with request.site.office.connect() as connection:
-        listed = shelf_of(connection, reader, session)
+    listed = shelf_of(request.db, reader, session)
     return json_response(listed | {"token": csrf_token(request.site, request.user)})
 
 
@@ -44,12 +43,11 @@ def present(request: PageRequest) -> Response:
     if room not in meeting.rooms:
         raise UserError("unknown_room")
     room = business_room(meeting, room)
-    with request.site.office.connect() as connection:
-        row = version_for(
-            connection,
-            request.path["version"],
-            readable(least_privileged_reader(session, request.site)),
-        )
+    row = version_for(
+        request.db,
+        request.path["version"],
+        readable(least_privileged_reader(session, request.site)),
+    )
     command = Present(
         room=room,
         version=row.id,
@@ -83,9 +81,8 @@ def _get_presented_page(request: PageRequest) -> tuple[VersionWithOutline, Rendi
     presentations = request.site.sessions.meeting(session).presentations.values()
     if wanted not in [(presentation.version, presentation.page) for presentation in presentations]:
         raise NotFound
-    with request.site.office.connect() as connection:
-        version = version_for(
-            connection, raw_value, readable(least_privileged_reader(session, request.site))
-        )
-        page = find_page(connection, version.rendition, wanted[1])
+    version = version_for(
+        request.db, raw_value, readable(least_privileged_reader(session, request.site))
+    )
+    page = find_page(request.db, version.rendition, wanted[1])
     return version, or_404(page)

@@ -42,11 +42,10 @@ SIDES = ("left", "top", "width", "height")
 
 def edit(request: PageRequest, error: UserError | None = None) -> Response:
     """Show one page of a version with its black bars."""
-    with request.site.office.connect() as connection:
-        version = _get_issued_version(connection, request)
-        number, copy = _page_number(request, version), copy_of(connection, version.rendition)
-        page = get_page(connection, version.rendition, number)
-        job = latest_job(connection, MAKE_COPY, rendition=version.rendition)
+    version = _get_issued_version(request.db, request)
+    number, copy = _page_number(request, version), copy_of(request.db, version.rendition)
+    page = get_page(request.db, version.rendition, number)
+    job = latest_job(request.db, MAKE_COPY, rendition=version.rendition)
     bars, words = bars_of(copy), _words(page.paragraphs)
     covered = {
         bar.area: " ".join(word.text for word in words if bar.area.touches(word))
@@ -78,9 +77,9 @@ def edit(request: PageRequest, error: UserError | None = None) -> Response:
 def save(request: PageRequest) -> Response:
     """Apply the submitted action to the public copy, and show the page that it concerns."""
     try:
-        with request.site.office.connect() as connection:  # searching may take seconds
-            version = _get_issued_version(connection, request)
-            added = _new_bars(connection, request, version)
+        # searching may take seconds
+        version = _get_issued_version(request.db, request)
+        added = _new_bars(request, version)
         with change(request.site.office, request.acting_user, request.now) as tx:
             version = _get_issued_version(tx.connection, request)
             _apply_action(tx.connection, request, version, added)
@@ -95,9 +94,8 @@ def save(request: PageRequest) -> Response:
 
 def download(request: PageRequest) -> Response:
     """Send the public copy, or the version's PDF if it needs none."""
-    with request.site.office.connect() as connection:
-        version = _get_issued_version(connection, request)
-        copy = copy_of(connection, version.rendition)
+    version = _get_issued_version(request.db, request)
+    copy = copy_of(request.db, version.rendition)
     if not (file := copy.file if copy else version.pdf):
         raise UserError("documents.not_ready")
     return send_outbound(request, file, f"{PurePath(version.name).stem}.pdf", inline=True)
@@ -143,14 +141,14 @@ def _apply_action(
         set_copy(connection, rendition, file=version.source)
 
 
-def _new_bars(connection: Connection, request: PageRequest, version: VersionDetails) -> list[Bar]:
+def _new_bars(request: PageRequest, version: VersionDetails) -> list[Bar]:
     """Return the bars that the form asks to add, for an area or for each match of a phrase."""
     if request.form.get("act") == "area":
         area = parse_area(*(request.form.get(side, "") for side in SIDES))
         return [Bar(_page_number(request, version), area)]
     if request.form.get("act") != "phrase":
         return []
-    bars = list(_bars_over_phrase(connection, version.rendition, request.form.get("phrase", "")))
+    bars = list(_bars_over_phrase(request.db, version.rendition, request.form.get("phrase", "")))
     if not bars:
         raise UserError("redaction.no_match")
     return bars

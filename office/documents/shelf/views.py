@@ -6,7 +6,7 @@ Each checks again that the user may read the version.
 from pathlib import PurePath
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
@@ -32,29 +32,27 @@ def shelf(request: PageRequest) -> Response:
     """List the documents of the visitor's next session, or those of `?session=`."""
     reader = reader_of(request)
     session = reader.session or 0
-    with request.site.office.connect() as connection:
-        listed = shelf_of(connection, reader, session)
+    listed = shelf_of(request.db, reader, session)
     return json_response(listed | {"token": csrf_token(request.site, request.user)})
 
 
 @json_errors
 def version(request: PageRequest) -> Response:
     """Respond with a version's table of contents and the sizes of its finished pages."""
-    with request.site.office.connect() as connection:
-        try:
-            row = get_version(connection, request)
-        except UserError as error:
-            if payload := withdrawal_of(
-                connection, reader_of(request), parse_id(request.path["version"])
-            ):
-                refused = error_message(request.user.language, error)
-                return json_response({"refused": refused, "withdrawal": payload}, 404)
-            raise
-        sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=row.rendition)
-        page_facts = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
-        grids = tile_grids(connection, row.rendition)
-        scans = select(pages.c.number).filter_by(rendition=row.rendition, scanned=True)
-        scanned = set(connection.scalars(scans))
+    try:
+        row = get_version(request)
+    except UserError as error:
+        if payload := withdrawal_of(
+            request.db, reader_of(request), parse_id(request.path["version"])
+        ):
+            refused = error_message(request.user.language, error)
+            return json_response({"refused": refused, "withdrawal": payload}, 404)
+        raise
+    sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=row.rendition)
+    page_facts = [dict(row) for row in request.db.execute(sizes.order_by("number")).mappings()]
+    grids = tile_grids(request.db, row.rendition)
+    scans = select(pages.c.number).filter_by(rendition=row.rendition, scanned=True)
+    scanned = set(request.db.scalars(scans))
     for page in page_facts:
         if page["number"] in scanned:
             page["scanned"] = True
@@ -67,8 +65,7 @@ def version(request: PageRequest) -> Response:
 @json_errors
 def changes(request: PageRequest) -> Response:
     """List where a version differs from the one issued before it."""
-    with request.site.office.connect() as connection:
-        row = get_version(connection, request)
+    row = get_version(request)
     return json_response(stored_places(request.site.office, row.id))
 
 
@@ -85,11 +82,10 @@ def thumbnail(request: PageRequest) -> Response:
 @json_errors
 def tile(request: PageRequest) -> Response:
     """Respond with one tile of an enlarged page."""
-    with request.site.office.connect() as connection:
-        rendition = get_version(connection, request).rendition
-        digest = tile_digests(connection, rendition, parse_id(request.path["page"])).get(
-            request.path["tile"]
-        )
+    rendition = get_version(request).rendition
+    digest = tile_digests(request.db, rendition, parse_id(request.path["page"])).get(
+        request.path["tile"]
+    )
     return picture_of(request, or_404(digest))
 
 
@@ -102,8 +98,7 @@ def words(request: PageRequest) -> Response:
 @json_errors
 def pdf(request: PageRequest) -> Response:
     """Send the PDF of the version in the address."""
-    with request.site.office.connect() as connection:
-        row = get_version(connection, request)
+    row = get_version(request)
     if not row.pdf:
         raise NotFound
     return send_outbound(request, row.pdf, f"{PurePath(row.name).stem}.pdf")
@@ -112,10 +107,9 @@ def pdf(request: PageRequest) -> Response:
 @json_errors
 def opened(request: PageRequest) -> Response:
     """Note that the person has opened a version. Fetching it for offline use does not count."""
-    with request.site.office.connect() as connection:
-        row = get_version(connection, request)
-        appraised = to_appraise(reader_of(request)) & (versions.c.id == row.id)
-        counts = row.state == State.ISSUED or connection.scalar(select_versions(appraised))
+    row = get_version(request)
+    appraised = to_appraise(reader_of(request)) & (versions.c.id == row.id)
+    counts = row.state == State.ISSUED or request.db.scalar(select_versions(appraised))
     opening = {"version": row.id, "person": request.session.person}
     with write(request.site.office) as connection:
         known = connection.scalar(select(openings.c.id).filter_by(**opening))
@@ -124,16 +118,15 @@ def opened(request: PageRequest) -> Response:
     return Response(status_code=204)
 
 
-def get_version(connection: Connection, request: PageRequest) -> VersionWithOutline:
+def get_version(request: PageRequest) -> VersionWithOutline:
     """Return the version in the address, if the visitor may read it."""
-    return version_for(connection, request.path["version"], findable(reader_of(request)))
+    return version_for(request.db, request.path["version"], findable(reader_of(request)))
 
 
 def _page_value(request: PageRequest, column: str) -> Any:
     """Return one column of the page in the address, or raise NotFound."""
-    with request.site.office.connect() as connection:
-        key = {"rendition": get_version(connection, request).rendition}
-        result = connection.scalar(
-            select(pages.c[column]).filter_by(**key, number=parse_id(request.path["page"]))
-        )
+    key = {"rendition": get_version(request).rendition}
+    result = request.db.scalar(
+        select(pages.c[column]).filter_by(**key, number=parse_id(request.path["page"]))
+    )
     return or_404(result)

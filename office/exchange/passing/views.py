@@ -50,27 +50,26 @@ class _PackageState(Record, frozen=True):
 
 def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
     """Return the values for the panel on a petition's page, or None if it has nothing to show."""
-    with request.site.office.connect() as connection:
-        petition = store.load_petition(connection, Subject.parse(subject).id)
-        if not may(actor_of(request), READ, petition):
-            return None
-        keeps = may(actor_of(request), KEEP, petition)
-        sent = commune.last_pass(connection, petition.id)
-        arrival = province.arrival_of(connection, petition.id)
-        offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(petition)
-        superior = superior_of(connection) if offered else None
-        if not (sent or arrival or superior):
-            return None
-        return {
-            "petition": petition,
-            "keeps": keeps,
-            "superior": superior,
-            "sent": sent,
-            "arrival": arrival,
-            "package": _last_package(connection, petition.id),
-            "is_open": arrival or (sent and commune.is_open(connection, sent)),
-            "may_return": keeps and arrival and province.may_return(connection, petition),
-        }
+    petition = store.load_petition(request.db, Subject.parse(subject).id)
+    if not may(actor_of(request), READ, petition):
+        return None
+    keeps = may(actor_of(request), KEEP, petition)
+    sent = commune.last_pass(request.db, petition.id)
+    arrival = province.arrival_of(request.db, petition.id)
+    offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(petition)
+    superior = superior_of(request.db) if offered else None
+    if not (sent or arrival or superior):
+        return None
+    return {
+        "petition": petition,
+        "keeps": keeps,
+        "superior": superior,
+        "sent": sent,
+        "arrival": arrival,
+        "package": _last_package(request.db, petition.id),
+        "is_open": arrival or (sent and commune.is_open(request.db, sent)),
+        "may_return": keeps and arrival and province.may_return(request.db, petition),
+    }
 
 
 def _last_package(connection: Connection, petition: int) -> _PackageState | None:
@@ -91,10 +90,9 @@ def _get_petition(connection: Connection, request: PageRequest) -> Petition:
 def pass_up(request: PageRequest) -> Response:
     """Show or submit the form that passes a petition up to the province."""
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        petition, superior = _get_petition(connection, request), superior_of(connection)
-        merged = merged_into(connection, [petition.id])[petition.id]
-        was_passed = commune.last_pass(connection, petition.id) is not None
+    petition, superior = _get_petition(request.db, request), superior_of(request.db)
+    merged = merged_into(request.db, [petition.id])[petition.id]
+    was_passed = commune.last_pass(request.db, petition.id) is not None
     if superior is None or not settings.exchanges:
         raise UserError("passing.no_superior")
     if was_passed and not (request.form or commune.may_pass(petition)):  # as by the back key
@@ -124,9 +122,8 @@ def pass_up(request: PageRequest) -> Response:
 
 def send_back(request: PageRequest) -> Response:
     """Ask for a reason, then return a petition to its commune."""
-    with request.site.office.connect() as connection:
-        petition = _get_petition(connection, request)
-        arrival = or_404(province.arrival_of(connection, petition.id))
+    petition = _get_petition(request.db, request)
+    arrival = or_404(province.arrival_of(request.db, petition.id))
     return confirm_action(
         request,
         "passing.send_back",

@@ -34,15 +34,14 @@ from office.kit.tables.cells import format_value as day_written
 def page(
     request: PageRequest, form: AnswerForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    with request.site.office.connect() as connection:
-        access = get_access(request, connection)
-        written, case = VisibleAnswers(request, connection, access), access.case
-        history = () if access.lost else store.list_steps(connection, case.id)
-        pictures = () if access.lost else photos_of(connection, case.id)
-        merged = () if access.lost else merged_words(connection, case.id)
-        emergencies = () if access.lost else merged_emergencies(connection, case.id)
-        own_photos = proof.photos_of_answer(connection, written.start)
-        barred = reopening.why_cannot_answer(connection, case, access.author.actor, request.now)
+    access = get_access(request, request.db)
+    written, case = VisibleAnswers(request, request.db, access), access.case
+    history = () if access.lost else store.list_steps(request.db, case.id)
+    pictures = () if access.lost else photos_of(request.db, case.id)
+    merged = () if access.lost else merged_words(request.db, case.id)
+    emergencies = () if access.lost else merged_emergencies(request.db, case.id)
+    own_photos = proof.photos_of_answer(request.db, written.start)
+    barred = reopening.why_cannot_answer(request.db, case, access.author.actor, request.now)
     form = form or written.form()
     if "text" in request.form and not form.errors:
         form.validate()  # or what no field can read would be shown as empty
@@ -67,8 +66,7 @@ def page(
 
 def act(request: PageRequest) -> Response:
     """Handle the submitted page: save or send the answer, undo sending, or add proof."""
-    with request.site.office.connect() as connection:
-        access, is_repeated = get_access(request, connection), is_resubmission(connection, request)
+    access, is_repeated = get_access(request, request.db), is_resubmission(request.db, request)
     if is_repeated:
         return request.redirect(access.home)
     handlers = {"undo": _undo, "proof": _hand_in_proof}

@@ -60,9 +60,8 @@ LINK_PANEL = LinkPanel(LINKS, OUTBOX, "feedback.notice_link", _link_target, _che
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     """Show a case's links, with the form that grants one."""
     links = links or LINK_PANEL.context(request)
-    with request.site.office.connect() as connection:
-        access = get_access(request, connection)
-        advice = _advice(connection, access.case, request.now)
+    access = get_access(request, request.db)
+    advice = _advice(request.db, access.case, request.now)
     return render(
         request, "cases/link.html", form=links["form"], access=access, links=links, advice=advice
     )
@@ -78,11 +77,10 @@ def send_photo(request: PageRequest) -> Response:
 
     If there is none, send the original only if the body itself took it.
     """
-    with request.site.office.connect() as connection:
-        case = get_access(request, connection).case
-        photo = store.get_photo(connection, parse_id(request.path["photo"]))
-        answer = store.get_answer(connection, photo.answer) if photo.answer else None
-        is_shown = photo in photos_of(connection, case.id)
+    case = get_access(request, request.db).case
+    photo = store.get_photo(request.db, parse_id(request.path["photo"]))
+    answer = store.get_answer(request.db, photo.answer) if photo.answer else None
+    is_shown = photo in photos_of(request.db, case.id)
     is_own = answer is not None and answer.body == case.body
     digest = photo.covered or (photo.file if is_own else None)
     if not (is_shown and digest):

@@ -92,8 +92,7 @@ def _at_centre(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each kind of work that waits for the centre."""
     t = partial(text, request.user.language)
     for (name, page), which in AT_CENTRE.items():
-        with request.site.office.connect() as connection:
-            total, first, due = connection.execute(_summary(which)).one()
+        total, first, due = request.db.execute(_summary(which)).one()
         if total:
             title, action = t(f"cases.todo_{name}", count=total), t(f"cases.open_{page}")
             yield Todo(title=title, path=f"{PATH}/{first}/{page}", act=action, due=due)
@@ -112,8 +111,7 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
     matching = matching.where(
         _led_by_visitor(request), COUNTED, *([C.code == code] if code else has_words)
     )
-    with request.site.office.connect() as connection:
-        rows = connection.execute(matching.order_by(C.id.desc()).limit(MAX_HITS)).all()
+    rows = request.db.execute(matching.order_by(C.id.desc()).limit(MAX_HITS)).all()
     return [
         Hit(title or code, f"{WORK}/{id}", joined(format_code(code), village, place), day=day)
         for id, code, title, village, place, day in rows

@@ -83,8 +83,7 @@ def _reported_photos(request: PageRequest, case_id: int) -> list[bytes]:
     The covered versions are included, because those are what a lead can download.
     """
     reported = select(photos.c.file, photos.c.covered).filter_by(feedback=case_id, answer=None)
-    with request.site.office.connect() as connection:
-        rows = connection.execute(reported.order_by(photos.c.id).limit(MOST_COMPARED)).all()
+    rows = request.db.execute(reported.order_by(photos.c.id).limit(MOST_COMPARED)).all()
     results = []
     for digest in {digest for row in rows for digest in row if digest}:
         with suppress(UserError):  # a lost file must not block the answer

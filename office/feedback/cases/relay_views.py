@@ -25,13 +25,12 @@ from office.kit.rendering import render
 
 def page(request: PageRequest) -> Response:
     """Show the reporter's new words with a proposed text for the lead, or save the decision."""
-    with request.site.office.connect() as connection:
-        case = get_permitted_case(connection, request, SCREEN)
-        source = additions.next_to_relay(connection, case)
-        reporter_texts = ReporterTexts(connection, request, source.id)
-        seen = last_step_id(connection, source)
-        done = describe_done_action(connection, request)
-        proposed = {"text": _proposal(connection, source, reporter_texts)}
+    case = get_permitted_case(request.db, request, SCREEN)
+    source = additions.next_to_relay(request.db, case)
+    reporter_texts = ReporterTexts(request.db, request, source.id)
+    seen = last_step_id(request.db, source)
+    done = describe_done_action(request)
+    proposed = {"text": _proposal(request.db, source, reporter_texts)}
     form, error = RelayForm(request.user.language, request.form or proposed), None
     if request.form and ("withhold" in request.form or form.accepted()):
         try:

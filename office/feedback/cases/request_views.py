@@ -39,8 +39,7 @@ ACTS: dict[str, tuple[type[Form], Work]] = {
 
 def page(name: str, request: PageRequest) -> Response:
     """Show the form of the named request, or submit it."""
-    with request.site.office.connect() as connection:
-        access = get_access(request, connection)
+    access = get_access(request, request.db)
     form_class, _ = ACTS[name]
     form, error = form_class(request.user.language, request.form or None), None
     if request.form and form.accepted():

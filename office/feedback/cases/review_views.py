@@ -52,11 +52,10 @@ def page(
     """Show the answer beside the report, with the form that publishes or returns it."""
     id, settings = parse_id(request.path["id"]), request.site.auth.settings
     others = select(cases.c.id).filter_by(state=State.REVIEWING).where(cases.c.id != id)
-    with request.site.office.connect() as connection:
-        review = Review(connection, id)
-        following = connection.scalar(others.order_by(cases.c.first_due).limit(1))
-        reused = proof.reused_files(connection, review.answer)
-        added = additions.list_unread_remarks(connection, id)
+    review = Review(request.db, id)
+    following = request.db.scalar(others.order_by(cases.c.first_due).limit(1))
+    reused = proof.reused_files(request.db, review.answer)
+    added = additions.list_unread_remarks(request.db, id)
     form = form or _form(request, review)
     form.why.required = True  # to return an answer, as its label says
     values = {"review": review, "case": review.case, "form": form, "following": following}
@@ -82,8 +81,7 @@ def _form(request: PageRequest, review: Review) -> ReviewForm:
 
 def decide(request: PageRequest) -> Response:
     """Handle the submitted review, and go on to the review or to the photos."""
-    with request.site.office.connect() as connection:
-        review = Review(connection, parse_id(request.path["id"]))
+    review = Review(request.db, parse_id(request.path["id"]))
     form = _form(request, review)
     accepted = form.accepted()
     if accepted and request.form.get("act") == "return" and not form.why.data:

@@ -9,7 +9,7 @@ answers. A look is a logged viewing of a reporter's identity.
 from base64 import b64encode
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, func, select
+from sqlalchemy import func, select
 from starlette.responses import Response
 
 from hub.auth.service import DAY
@@ -44,8 +44,7 @@ def page(request: PageRequest) -> Response:
     The code alone shows what is public. The slip's number opens what the reporter may see.
     """
     raw_value = request.form.get("code") or request.query.get("code", "")
-    with request.site.office.connect() as connection:
-        case = store.find_by_code(connection, raw_value)
+    case = store.find_by_code(request.db, raw_value)
     if case is None:
         return _render_page(request, None, UserError("counter.no_such_code") if raw_value else None)
     if not request.form.get("number", "").strip():
@@ -130,10 +129,7 @@ def _render_page(
     known: bool = False,
     done: str | None = None,
 ) -> Response:
-    with request.site.office.connect() as connection:
-        result = (
-            _case_context(request, connection, case.id, known=known) if case else {"case": None}
-        )
+    result = _case_context(request, case.id, known=known) if case else {"case": None}
     values = {
         "typed": request.query | request.form,
         "known": known,
@@ -145,22 +141,20 @@ def _render_page(
     return render(request, "counter/visit.html", **values, **result)
 
 
-def _case_context(
-    request: PageRequest, connection: Connection, id: int, *, known: bool
-) -> dict[str, object]:
+def _case_context(request: PageRequest, id: int, *, known: bool) -> dict[str, object]:
     """Return the template's values for a case. `known` says that the reporter is identified."""
-    main = main_case(connection, store.get_case(connection, id))
+    main = main_case(request.db, store.get_case(request.db, id))
     is_first_reporter = known and main.id == id
     question = select(steps.c.text).filter_by(feedback=id, step=Step.ASKED)
     awaits_verdict = main.state in (State.ANSWERED, State.DECLINED) and not main.verdict
     case = public_case(
-        connection,
+        request.db,
         main,
         request.today,
         ViewerKind.REPORTER if is_first_reporter else ViewerKind.PUBLIC,
     )
     if known and not is_first_reporter and not main.public:
-        case = _with_masked_answers(request, connection, main)
+        case = _with_masked_answers(request, main)
     return {
         "case": case,
         "pictures": _pictures(request, case),
@@ -169,18 +163,16 @@ def _case_context(
         "joined": main.id != id,
         "question": is_first_reporter
         and main.state == State.ASKING
-        and connection.scalar(question),
+        and request.db.scalar(question),
         "judges": is_first_reporter and awaits_verdict,
         "own_answer": may(actor_of(request), ANSWER, main),
     }
 
 
-def _with_masked_answers(
-    request: PageRequest, connection: Connection, main: FeedbackCase
-) -> PublicCase:
+def _with_masked_answers(request: PageRequest, main: FeedbackCase) -> PublicCase:
     """Return a private case for the reporter of a merged one, with nobody named in its answers."""
-    case = for_merged_reporter(connection, main, request.today)
-    mask = ReporterTexts(connection, request, main.id).masked
+    case = for_merged_reporter(request.db, main, request.today)
+    mask = ReporterTexts(request.db, request, main.id).masked
     masked = (replace(answer, text=mask(answer.text), team="") for answer in case.answers)
     return replace(case, answers=tuple(masked))
 

@@ -77,12 +77,12 @@ def format_spoken_day(language: str, day: date) -> str:
     return format_weekday(language, day, 0)  # always with its year
 
 
-def deadlines(request: PageRequest, connection: Connection) -> list[tuple[int, dict[str, str]]]:
+def deadlines(request: PageRequest) -> list[tuple[int, dict[str, str]]]:
     """Return the deadlines by kind for each coming day, so that a browser can print slips offline.
 
     Each day is paired with its end, in a browser's milliseconds.
     """
-    timing, zone, results = CaseDeadlines(connection), localtime(request.now).tzinfo, []
+    timing, zone, results = CaseDeadlines(request.db), localtime(request.now).tzinfo, []
     for day in (request.today + timedelta(offset) for offset in range(DAYS_WITHOUT_NETWORK)):
         ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
         dues = {

@@ -5,7 +5,7 @@ receipt for a report made at a counter, with a look-up code and a secret number.
 codes in blocks, so that it can print slips offline.
 """
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
@@ -49,11 +49,10 @@ def page(
     commune_office = next(
         (post.unit_name for post in request.user.posts() if post.role in _AT_COMMUNE), ""
     )
-    with request.site.office.connect() as connection:
-        places, hotline = gazetteer(connection), switches.read(connection).hotline
-        territory = current_profile().territory if current_profile().is_commune else ""
-        home = places.find(commune_office or territory, request.today)
-        villages = villages_of(connection, home.id) if home else []
+    places, hotline = gazetteer(request.db), switches.read(request.db).hotline
+    territory = current_profile().territory if current_profile().is_commune else ""
+    home = places.find(commune_office or territory, request.today)
+    villages = villages_of(request.db, home.id) if home else []
     present = (commune for commune in places.by_id.values() if commune.exists(request.today))
     communes = sorted(present, key=lambda commune: normalize_text(commune.name))
     values: dict[str, object] = {
@@ -104,8 +103,7 @@ def block(request: PageRequest) -> Response:
         reserved = (
             slips.reserve_block(connection, request.session.person, request.now) if wanted else []
         )
-    with request.site.office.connect() as connection:
-        days = slips.deadlines(request, connection)
+    days = slips.deadlines(request)
     result = [slips.slip_of(request.site.auth.settings, code) for code in reserved]
     return json_response({"slips": result, "days": days, "now": slips.milliseconds(request.now)})
 
@@ -120,12 +118,11 @@ def hint(request: PageRequest) -> Response:
     commune = parse_id(request.form.get("commune", ""))
     cue, typed_contact = kind_in(content), operations.form_line(request, "phone")
     kind = request.form.get("kind") or (cue.meaning if cue else "")
-    with request.site.office.connect() as connection:
-        villages = villages_of(connection, commune)
-        alike = [
-            _describe_similar(request, case, content)
-            for case in _similar_cases(request, connection, commune, content, kind)
-        ]
+    villages = villages_of(request.db, commune)
+    alike = [
+        _describe_similar(request, case, content)
+        for case in _similar_cases(request, commune, content, kind)
+    ]
     reason = text(request.user.language, "counter.kind_from", words=cue.words) if cue else ""
     is_odd_phone = sum(map(str.isdigit, typed_contact)) > 4 and not normalize_phone(typed_contact)
     payload = {"kind": cue and cue.meaning, "why": reason, "odd_phone": is_odd_phone}
@@ -137,7 +134,7 @@ def hint(request: PageRequest) -> Response:
 
 
 def _similar_cases(
-    request: PageRequest, connection: Connection, commune: int, content: str, kind: str
+    request: PageRequest, commune: int, content: str, kind: str
 ) -> list[FeedbackCase]:
     """Return the commune's recent open cases that are most like the report.
 
@@ -146,7 +143,7 @@ def _similar_cases(
     recent = select(cases).filter_by(commune=commune, public=True).where(store.IS_OPEN)
     recent = recent.where(cases.c.received_on >= request.today - store.NEAR_DAYS)
     recent = recent.order_by(cases.c.received_on.desc()).limit(MOST_COMPARED)
-    candidates = fetch_all(connection, FeedbackCase, recent)
+    candidates = fetch_all(request.db, FeedbackCase, recent)
     village = normalize_text(operations.form_line(request, "village"))
 
     def score(case: FeedbackCase) -> int:

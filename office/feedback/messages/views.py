@@ -23,15 +23,14 @@ SHOWN, STUCK_AFTER = 50, 60 * MINUTE
 
 def page(request: PageRequest) -> Response:
     settings, only_waiting = request.site.auth.settings, "waiting" in request.query
-    with request.site.office.connect() as connection:
-        ways = [
-            (
-                name,
-                outbox.is_set_up(settings),
-                _newest(connection, outbox.table, only_waiting=only_waiting),
-            )
-            for name, outbox in CHANNELS.items()
-        ]
+    ways = [
+        (
+            name,
+            outbox.is_set_up(settings),
+            _newest(request.db, outbox.table, only_waiting=only_waiting),
+        )
+        for name, outbox in CHANNELS.items()
+    ]
     return render(request, "messages/page.html", ways=ways, only_waiting=only_waiting, shown=SHOWN)
 
 
@@ -71,5 +70,4 @@ def today(request: PageRequest) -> Iterator[Todo]:
 def _is_stuck(request: PageRequest, table: Table) -> bool:
     """Return whether a queue has a message that has waited longer than `STUCK_AFTER`."""
     old = select(table.c.id).where(table.c.next_at >= 0, table.c.at < request.now - STUCK_AFTER)
-    with request.site.office.connect() as connection:
-        return bool(connection.scalar(old.limit(1)))
+    return bool(request.db.scalar(old.limit(1)))

@@ -34,9 +34,8 @@ class CaseImporter(Importer):
     def reader(self, request: PageRequest) -> CaseReader:
         """Return a reader that knows the earlier imports and the office's communes and agencies."""
         query = select(origins.c.identity, feedback_store.IS_OPEN).join_from(origins, cases)
-        with request.site.office.connect() as connection:
-            stored = {entry: bool(is_open) for entry, is_open in connection.execute(query)}
-            naming = NameLookup(Directory(connection))
+        stored = {entry: bool(is_open) for entry, is_open in request.db.execute(query)}
+        naming = NameLookup(Directory(request.db))
         today = localtime(request.now).date()
         return CaseReader(schema(), RowForm, request.user.language, stored, naming, today)
 

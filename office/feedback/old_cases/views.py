@@ -52,19 +52,17 @@ EXPORTER = Exporter("old_cases.exporting", "old_cases.title", LISTING, COLUMNS, 
 
 
 def list_page(request: PageRequest, error: UserError | None = None) -> Response:
-    with request.site.office.connect() as connection:
-        values = {
-            "jobs": recent_jobs(connection, request, [IMPORTER.job, EXPORTER.job]),
-            "list": ListPage(connection, request, LISTING, true()),
-            "done": get_action_summary(connection, request, origins),
-            "drafts": IMPORTER.waiting(connection, request),
-        }
+    values = {
+        "jobs": recent_jobs(request.db, request, [IMPORTER.job, EXPORTER.job]),
+        "list": ListPage(request.db, request, LISTING, true()),
+        "done": get_action_summary(request.db, request, origins),
+        "drafts": IMPORTER.waiting(request.db, request),
+    }
     return render(request, "old_cases/list.html", importer=IMPORTER, refusal=error, **values)
 
 
 def redirect_to_case(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        origin = get_or_404(connection, CaseOrigin, parse_id(request.path["origin"]))
+    origin = get_or_404(request.db, CaseOrigin, parse_id(request.path["origin"]))
     return request.redirect(f"{store.PATH}/{origin.feedback}")
 
 

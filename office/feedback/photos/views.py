@@ -30,9 +30,8 @@ from office.kit.rights import actor_of, may
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show one photo large: the one asked for, or else the first that awaits review."""
-    with request.site.office.connect() as connection:
-        case = store.get_case(connection, parse_id(request.path["id"]))
-        case_photos = photos_of(connection, case.id)
+    case = store.get_case(request.db, parse_id(request.path["id"]))
+    case_photos = photos_of(request.db, case.id)
     wanted = parse_id(request.form.get("photo") or request.query.get("photo", ""))
     waiting = list(filter(awaits_review, case_photos))
     chosen = next(
@@ -57,11 +56,10 @@ def _queue_position(request: PageRequest) -> str:
 
 def review(request: PageRequest) -> Response:
     """Approve a photo with its covered regions, or hold it back. Either can be changed later."""
-    with request.site.office.connect() as connection:
-        photo = store.get_photo(connection, parse_id(request.form.get("photo", "")))
-        case_id = parse_id(request.path["id"])
-        if photo not in photos_of(connection, case_id):
-            raise NotFound
+    photo = store.get_photo(request.db, parse_id(request.form.get("photo", "")))
+    case_id = parse_id(request.path["id"])
+    if photo not in photos_of(request.db, case_id):
+        raise NotFound
     try:
         boxes = boxes_in(request.form.get("boxes", ""), request.form_lists.get("field", []))
         public = (
@@ -91,10 +89,9 @@ def _scanned_original(settings: Settings, photo: CasePhoto) -> bytes:
 
 def send_photo(request: PageRequest) -> Response:
     """Send a photo. Only the centre sees a reporter's uncovered, since they may be in it."""
-    with request.site.office.connect() as connection:
-        photo = store.get_photo(connection, parse_id(request.path["photo"]))
-        case = store.get_case(connection, photo.feedback)
-        main = case if photo.answer else store.main_case(connection, case)
+    photo = store.get_photo(request.db, parse_id(request.path["photo"]))
+    case = store.get_case(request.db, photo.feedback)
+    main = case if photo.answer else store.main_case(request.db, case)
     actor = actor_of(request)
     leads = may(actor, ANSWER, main)
     is_leads_proof = leads and photo.answer is not None

@@ -62,19 +62,18 @@ def page(name: str, request: PageRequest) -> Response:
                 return request.redirect(leads_to)
         except UserError as refused:
             error = refused
-    with request.site.office.connect() as connection:
-        case = get_permitted_case(connection, request, SCREEN)
-        if not ACTS[name].fits(connection, case):
-            raise UserError("feedback.moved_on")
-        values = {
-            "voices": ReporterTexts(connection, request, case.id),
-            "steps": store.list_steps(connection, case.id),
-            "units": Leads(connection, request.today).units.values() if name == "pass" else (),
-            "seen": last_step_id(connection, case),
-        }
-        values |= {"case": case, "name": name, "final": ACTS[name].final, "today": request.today}
-        form, way = ACTS[name].form(connection, request, case), skip_query(*skipped(request))
-        return render_form(request, form, "screening/act.html", refusal=error, way=way, **values)
+    case = get_permitted_case(request.db, request, SCREEN)
+    if not ACTS[name].fits(request.db, case):
+        raise UserError("feedback.moved_on")
+    values = {
+        "voices": ReporterTexts(request.db, request, case.id),
+        "steps": store.list_steps(request.db, case.id),
+        "units": Leads(request.db, request.today).units.values() if name == "pass" else (),
+        "seen": last_step_id(request.db, case),
+    }
+    values |= {"case": case, "name": name, "final": ACTS[name].final, "today": request.today}
+    form, way = ACTS[name].form(request.db, request, case), skip_query(*skipped(request))
+    return render_form(request, form, "screening/act.html", refusal=error, way=way, **values)
 
 
 def _perform(name: str, request: PageRequest) -> str | None:
@@ -106,10 +105,10 @@ def _relay_page(connection: Connection, request: PageRequest, merged_id: int) ->
     return f"{PATH}/{main.id}/relay" if waits and may(actor_of(request), SCREEN, main) else None
 
 
-def describe_done_action(connection: Connection, request: PageRequest) -> dict[str, Any] | None:
+def describe_done_action(request: PageRequest) -> dict[str, Any] | None:
     """Return what the act named by `?done=` did, for the strip that offers to take it back."""
     action = request.query.get("done", "")
-    if not (changed := _undoable_revisions(connection, request, action)):
+    if not (changed := _undoable_revisions(request.db, request, action)):
         return None
     step = next((revision.after for revision in changed if revision.table == steps.name), None)
     case = next(revision.after for revision in reversed(changed) if _is_acted_on(revision, step))

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlalchemy import Connection
 
 from hub.clock import localtime
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback import switches
 from office.feedback.screening.rules import screen_by
 
@@ -16,4 +16,4 @@ from office.feedback.screening.rules import screen_by
 def due_by(connection: Connection, received_at: int) -> datetime:
     """Return the time by which a report must be screened, counted in office hours."""
     hours = switches.read(connection).screening_hours
-    return screen_by(localtime(received_at), hours, Deadlines(connection).works)
+    return screen_by(localtime(received_at), hours, load_deadlines(connection).works)

@@ -6,7 +6,7 @@ screen reports and check the answers.
 
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -32,40 +32,39 @@ MOST_MERGED = 50
 
 
 def detail_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        case = get_permitted_case(connection, request, READ)
-        sent_answers = select(answers).filter_by(feedback=case.id).order_by(answers.c.id)
-        sent_answers = sent_answers.where(answers.c.state != AnswerState.DRAFT)
-        story = store.list_steps(connection, case.id) + merge_steps(connection, case.id)
-        values = {
-            "steps": sorted(story, key=lambda step: step.id),
-            "photos": photos_of(connection, case.id),
-            "answers": fetch_all(connection, CaseAnswer, sent_answers),
-            "main": store.main_case(connection, case),
-            "merged": store.list_merged(connection, case.id)[:MOST_MERGED],
-            "staff": may(actor_of(request), SCREEN, case) and _for_staff(connection, request, case),
-        }
+    case = get_permitted_case(request.db, request, READ)
+    sent_answers = select(answers).filter_by(feedback=case.id).order_by(answers.c.id)
+    sent_answers = sent_answers.where(answers.c.state != AnswerState.DRAFT)
+    story = store.list_steps(request.db, case.id) + merge_steps(request.db, case.id)
+    values = {
+        "steps": sorted(story, key=lambda step: step.id),
+        "photos": photos_of(request.db, case.id),
+        "answers": fetch_all(request.db, CaseAnswer, sent_answers),
+        "main": store.main_case(request.db, case),
+        "merged": store.list_merged(request.db, case.id)[:MOST_MERGED],
+        "staff": may(actor_of(request), SCREEN, case) and _for_staff(request, case),
+    }
     names = accounts.names(request.site.auth)
     return render(
         request, "screening/case.html", 200, case=case, today=request.today, names=names, **values
     )
 
 
-def _for_staff(connection: Connection, request: PageRequest, case: FeedbackCase) -> dict[str, Any]:
+def _for_staff(request: PageRequest, case: FeedbackCase) -> dict[str, Any]:
     """Return the template's values that only the centre's staff may see."""
-    needs = connection.execute(select(*NEEDS.values()).where(cases.c.id == case.id)).one()
-    reporter_texts = ReporterTexts(connection, request, case.id)
+    needs = request.db.execute(select(*NEEDS.values()).where(cases.c.id == case.id)).one()
+    reporter_texts = ReporterTexts(request.db, request, case.id)
     return {
         "voices": reporter_texts,
-        "acts": actions.possible_actions(connection, case),
+        "acts": actions.possible_actions(request.db, case),
         "needs": [name for name, holds in zip(NEEDS, needs, strict=True) if holds],
-        "alike": find_duplicates(connection, request, case, reporter_texts),
-        "letter": actions.letter_of(connection, case),
-        "petition": petition_of(connection, case),
+        "alike": find_duplicates(request, case, reporter_texts),
+        "letter": actions.letter_of(request.db, case),
+        "petition": petition_of(request.db, case),
         "sections": load_sections(request, Slot.CASE, f"case:{case.id}"),
         "preview": preview_of(request, case),
-        "done": action_views.describe_done_action(connection, request),
+        "done": action_views.describe_done_action(request),
         "undone": "undone" in request.query,
-        "seen": action_views.last_step_id(connection, case),
-        "left": queue_views.count_unscreened(connection),
+        "seen": action_views.last_step_id(request.db, case),
+        "left": queue_views.count_unscreened(request.db),
     }

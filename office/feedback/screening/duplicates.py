@@ -44,15 +44,15 @@ class PossibleDuplicate(NamedTuple):
 
 
 def find_duplicates(
-    connection: Connection, request: PageRequest, case: FeedbackCase, reporter_texts: ReporterTexts
+    request: PageRequest, case: FeedbackCase, reporter_texts: ReporterTexts
 ) -> list[PossibleDuplicate]:
     """Return the cases that are close by, then others that say the same."""
     if case.state not in OPEN or "denunciation" in reporter_texts.warnings:
         return []
-    close = _by_position(connection, case, request.today)[:MOST_BY_POSITION]
-    found = (*close, *_by_text(connection, request, case))
+    close = _by_position(request.db, case, request.today)[:MOST_BY_POSITION]
+    found = (*close, *_by_text(request, case))
     by_id = {candidate.case.id: candidate for candidate in found}
-    contacts = first_contacts(connection, request.site.auth.settings, [case.id, *by_id])
+    contacts = first_contacts(request.db, request.site.auth.settings, [case.id, *by_id])
     own_contact = contacts.get(case.id, "")
     return [
         candidate._replace(same_contact=contacts.get(id) == own_contact)
@@ -60,21 +60,19 @@ def find_duplicates(
     ]
 
 
-def _by_text(
-    connection: Connection, request: PageRequest, case: FeedbackCase
-) -> Iterator[PossibleDuplicate]:
+def _by_text(request: PageRequest, case: FeedbackCase) -> Iterator[PossibleDuplicate]:
     """Yield the commune's recent cases that say the same.
 
     Answered cases count too: the clerk should know what was said last time.
     """
-    here = Places(gazetteer(connection)).of(case.commune, "")
+    here = Places(gazetteer(request.db)).of(case.commune, "")
     in_commune = cases.c.commune.in_(here.communes) if here.key else cases.c.commune.is_(None)
     query = select(cases).where(COUNTED, in_commune, cases.c.id != case.id)
     query = query.where(cases.c.received_on >= request.today - READ_DAYS)
     query = query.order_by(cases.c.received_on.desc(), cases.c.id.desc()).limit(MOST_READ)
-    recent = fetch_all(connection, FeedbackCase, query)
+    recent = fetch_all(request.db, FeedbackCase, query)
     others = {other.id: other for other in recent if not _is_far(case, other)}
-    texts = _texts(connection, [case, *others.values()])
+    texts = _texts(request.db, [case, *others.values()])
     own_text = texts.pop(case.id)
     for match in rank_reports(request.site.auth.settings, own_text, texts, here.names)[
         :MOST_BY_TEXT
@@ -85,7 +83,7 @@ def _by_text(
             continue
         if not screened_text(other):  # unscreened words may hold a name or a number
             reason = reason._replace(words=[])
-        answer = last_answer(connection, match.id, AnswerState.PUBLISHED)
+        answer = last_answer(request.db, match.id, AnswerState.PUBLISHED)
         same_village = bool(case.village and other.village) and case.kind == other.kind
         yield PossibleDuplicate(other, _metres(case, other), same_village, reason, answer)
 

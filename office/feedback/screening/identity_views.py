@@ -43,12 +43,11 @@ def contact(request: PageRequest) -> Response:
         contacts = _look(request) if request.form else None
     except UserError as refused:
         error = refused
-    with request.site.office.connect() as connection:
-        case = get_permitted_case(connection, request, SCREEN)
-        seen = connection.execute(LOOKS.where(looks.c.feedback == case.id).limit(PAGE_SIZE)).all()
-        reporter_texts = (
-            None if contacts is None else ReporterTexts(connection, request, case.id, whole=True)
-        )
+    case = get_permitted_case(request.db, request, SCREEN)
+    seen = request.db.execute(LOOKS.where(looks.c.feedback == case.id).limit(PAGE_SIZE)).all()
+    reporter_texts = (
+        None if contacts is None else ReporterTexts(request.db, request, case.id, whole=True)
+    )
     values: dict[str, object] = {"case": case, "looks": seen, "voices": reporter_texts}
     values |= {"contacts": contacts, "typed": request.form.get("reason", ""), "refusal": error}
     names = accounts.names(request.site.auth)
@@ -86,17 +85,13 @@ def list_looks(request: PageRequest) -> Response:
     if "code" in filters:
         query = query.where(cases.c.code == code_in(filters["code"]))
     if "export" in request.query and not error:
-        with request.site.office.connect() as connection:
-            exported = [
-                [format_timestamp(at), names.get(person, person), format_code(code), reason]
-                for at, person, code, reason in connection.execute(
-                    query.with_only_columns(*EXPORTED)
-                )
-            ]
+        exported = [
+            [format_timestamp(at), names.get(person, person), format_code(code), reason]
+            for at, person, code, reason in request.db.execute(query.with_only_columns(*EXPORTED))
+        ]
         return export_log(request, "screening.looks", HEADINGS, exported)
     if before := parse_id(request.query.get("before", "")):
         query = query.where(looks.c.id < before)
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query, PAGE_SIZE)
+    rows, paginator = paginate(request.db, request, query, PAGE_SIZE)
     values = {"looks": rows, "paginator": paginator, "narrowed": filters, "refusal": error}
     return render(request, "screening/looks.html", 200, names=names, **values)

@@ -10,7 +10,7 @@ from sqlalchemy import Engine, func, select
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback import dispatch, store, terms
 from office.feedback.rules import OPEN, State, Step
 from office.feedback.screening.tables import moved, moved_to_petitions
@@ -25,7 +25,7 @@ def end_waits(office: Engine, now: int) -> None:
     query = select(cases.c.id, func.max(steps.c.at)).join_from(cases, steps).group_by(cases.c.id)
     query = query.where(cases.c.state == State.ASKING, steps.c.step == Step.ASKED)
     with office.connect() as connection:
-        deadlines, waiting = Deadlines(connection), connection.execute(query).all()
+        deadlines, waiting = load_deadlines(connection), connection.execute(query).all()
     for case_id, asked_at in waiting:
         if deadlines.due("case_question", localtime(asked_at).date()).day < localtime(now).date():
             _resume(office, now, case_id)

@@ -38,13 +38,10 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 
 
 def list_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, JOBS)
-        page = CasePage(
-            connection, request, listing_on(connection, request.today), visible(request)
-        )
-        done = get_action_summary(connection, request, cases)
-        is_on = switches.takes_reports(connection)
+    jobs = recent_jobs(request.db, request, JOBS)
+    page = CasePage(request.db, request, listing_on(request.db, request.today), visible(request))
+    done = get_action_summary(request.db, request, cases)
+    is_on = switches.takes_reports(request.db)
     listed = map(FeedbackCase.from_mapping, page.rows)
     page.rows = [list_row(case, request.today, request.user.language) for case in listed]
     values = {"jobs": jobs, "list": page, "done": done, "is_on": is_on}
@@ -56,8 +53,7 @@ def save_view(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        listing = listing_on(connection, request.today)
+    listing = listing_on(request.db, request.today)
     return replace(EXPORTER, listing=listing).start(request)
 
 

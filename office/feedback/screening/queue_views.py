@@ -45,14 +45,13 @@ def count_unscreened(connection: Connection) -> int:
 def next_report(request: PageRequest) -> Response:
     """Show the next report to screen: urgent ones first, then the oldest."""
     waiting = select(cases.c.id).where(UNSCREENED, cases.c.id.not_in(action_views.skipped(request)))
-    with request.site.office.connect() as connection:
-        first = waiting.order_by(cases.c.urgent.desc(), cases.c.received_at, cases.c.id).limit(1)
-        if case := connection.scalar(first):
-            return _render_page(connection, request, store.get_case(connection, case))
-        values = {
-            "left": count_unscreened(connection),
-            "done": action_views.describe_done_action(connection, request),
-        }
+    first = waiting.order_by(cases.c.urgent.desc(), cases.c.received_at, cases.c.id).limit(1)
+    if case := request.db.scalar(first):
+        return _render_page(request, store.get_case(request.db, case))
+    values = {
+        "left": count_unscreened(request.db),
+        "done": action_views.describe_done_action(request),
+    }
     return render(
         request,
         "screening/end.html",
@@ -73,10 +72,9 @@ def screen_report(request: PageRequest) -> Response:
             return request.redirect(leads_to)
     except UserError as refused:
         error = refused
-    with request.site.office.connect() as connection:
-        case = get_permitted_case(connection, request, SCREEN)
-        if case.state == State.RECEIVED or request.form:
-            return _render_page(connection, request, case, error)
+    case = get_permitted_case(request.db, request, SCREEN)
+    if case.state == State.RECEIVED or request.form:
+        return _render_page(request, case, error)
     return request.redirect(f"{PATH}/{case.id}{'?undone' if 'undone' in request.query else ''}")
 
 
@@ -148,7 +146,6 @@ def _initial_values(case: FeedbackCase, reporter_texts: ReporterTexts) -> dict[s
 
 
 def _propose_lead(
-    connection: Connection,
     request: PageRequest,
     case: FeedbackCase,
     leads: Leads,
@@ -159,16 +156,14 @@ def _propose_lead(
         return chosen.name, ""
     if (commune_body := leads.of_commune(case.commune)) and commune_body not in excluded:
         return commune_body, "commune"
-    usual = leads.usual(connection, case.kind)
+    usual = leads.usual(request.db, case.kind)
     return (usual, "usual") if usual and usual not in excluded else ("", "none")
 
 
-def _deadlines(
-    connection: Connection, request: PageRequest, case: FeedbackCase, leads: Leads
-) -> dict[str, Any]:
+def _deadlines(request: PageRequest, case: FeedbackCase, leads: Leads) -> dict[str, Any]:
     """Return the deadline's wording for each kind and each body with own limits, for the script."""
-    timing, start, language = CaseDeadlines(connection), case.received_on, request.user.language
-    with_own_limits = set(connection.scalars(select(limits.c.unit))) & leads.units.keys()
+    timing, start, language = CaseDeadlines(request.db), case.received_on, request.user.language
+    with_own_limits = set(request.db.scalars(select(limits.c.unit))) & leads.units.keys()
     named = {"": None} | {leads.units[unit_id].name: unit_id for unit_id in with_own_limits}
     usual = {
         name: {
@@ -183,23 +178,20 @@ def _deadlines(
 
 
 def _render_page(
-    connection: Connection,
     request: PageRequest,
     case: FeedbackCase,
     refusal: UserError | None = None,
 ) -> Response:
     leads, reporter_texts = (
-        Leads(connection, request.today),
-        ReporterTexts(connection, request, case.id),
+        Leads(request.db, request.today),
+        ReporterTexts(request.db, request, case.id),
     )
     hand_backs = [
-        step for step in store.list_steps(connection, case.id) if step.step == Step.HANDED_BACK
+        step for step in store.list_steps(request.db, case.id) if step.step == Step.HANDED_BACK
     ]
-    body, ground = _propose_lead(
-        connection, request, case, leads, {step.body for step in hand_backs}
-    )
+    body, ground = _propose_lead(request, case, leads, {step.body for step in hand_backs})
     form = _form(
-        connection, request, case, leads, _initial_values(case, reporter_texts) | {"body": body}
+        request.db, request, case, leads, _initial_values(case, reporter_texts) | {"body": body}
     )
     if request.form:
         form.accepted()
@@ -211,29 +203,27 @@ def _render_page(
         "ground": ground,
     }
     values |= {"back": hand_backs[-1] if hand_backs else None, "refusal": refusal}
-    values |= _page_context(connection, request, case, leads)
-    values |= {"alike": find_duplicates(connection, request, case, reporter_texts)}
+    values |= _page_context(request, case, leads)
+    values |= {"alike": find_duplicates(request, case, reporter_texts)}
     return render(request, "screening/screen.html", **values)
 
 
-def _page_context(
-    connection: Connection, request: PageRequest, case: FeedbackCase, leads: Leads
-) -> dict[str, Any]:
+def _page_context(request: PageRequest, case: FeedbackCase, leads: Leads) -> dict[str, Any]:
     """Return the template's values for everything around the form."""
-    skipped, by = action_views.skipped(request), due_by(connection, case.received_at)
+    skipped, by = action_views.skipped(request), due_by(request.db, case.received_at)
     values: dict[str, Any] = {
         "commune_leads": {id: lead for id in leads.places if (lead := leads.of_commune(id))},
-        "photos": photos_of(connection, case.id),
-        "deadlines": _deadlines(connection, request, case, leads),
+        "photos": photos_of(request.db, case.id),
+        "deadlines": _deadlines(request, case, leads),
         "preview": preview_of(request, case),
-        "done": action_views.describe_done_action(connection, request),
-        "seen": action_views.last_step_id(connection, case),
-        "acts": actions.possible_actions(connection, case),
+        "done": action_views.describe_done_action(request),
+        "seen": action_views.last_step_id(request.db, case),
+        "acts": actions.possible_actions(request.db, case),
         "sections": load_sections(request, Slot.CASE, f"case:{case.id}"),
     }
     values |= {
         "way": action_views.skip_query(*skipped),
         "later": action_views.skip_query(*skipped, case.id),
     }
-    values |= {"left": count_unscreened(connection), "by": by, "late": by < localtime(request.now)}
+    values |= {"left": count_unscreened(request.db), "by": by, "late": by < localtime(request.now)}
     return values | {"query": request.query, "today": request.today}

@@ -12,7 +12,7 @@ from starlette.responses import Response
 
 from hub.auth.posts import PostRole
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.feedback import switches
 from office.feedback.messages.sender import MAILS, TEXTS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO, CaseForm
@@ -64,32 +64,31 @@ def _render_page(request: PageRequest, *, adding: bool = False) -> Response:
     """Show both forms. With `adding`, what was submitted is a deadline."""
     unsent = structs.replace(request, form={})
     query = select(limits, unit.c.name).outerjoin_from(limits, unit)
-    with request.site.office.connect() as connection:
-        deadlines = Deadlines(connection)
-        switches_form = _switches_form(unsent if adding else request, connection)
-        limit_form = _limit_form(request if adding else unsent, connection)
-        rows = connection.execute(query.order_by(unit.c.name_order.nulls_first(), limits.c.kind))
-        values = {
-            "switches_form": switches_form,
-            "limit_form": limit_form,
-            "is_saved": "saved" in request.query,
-            "limits": rows.all(),
-            "usual": {rule: deadlines.due(rule, request.today).rule for rule in RULES},
-            "lacking": _lacking(request, connection),
-            "address": f"{request.site.auth.settings.portal_url}/feedback",
-        }
+    deadlines = load_deadlines(request.db)
+    switches_form = _switches_form(unsent if adding else request, request.db)
+    limit_form = _limit_form(request if adding else unsent, request.db)
+    rows = request.db.execute(query.order_by(unit.c.name_order.nulls_first(), limits.c.kind))
+    values = {
+        "switches_form": switches_form,
+        "limit_form": limit_form,
+        "is_saved": "saved" in request.query,
+        "limits": rows.all(),
+        "usual": {rule: deadlines.due(rule, request.today).rule for rule in RULES},
+        "lacking": _lacking(request),
+        "address": f"{request.site.auth.settings.portal_url}/feedback",
+    }
     form = limit_form if adding else switches_form
     return render_form(request, form, "screening/settings.html", **values)
 
 
-def _lacking(request: PageRequest, connection: Connection) -> list[tuple[str, str]]:
+def _lacking(request: PageRequest) -> list[tuple[str, str]]:
     """Return what an installation lacks for reports, each with the page that mends it."""
-    settings, leads = request.site.auth.settings, Leads(connection, request.today)
+    settings, leads = request.site.auth.settings, Leads(request.db, request.today)
     requirements = {
         ("communes", "/office/places"): leads.places,
         ("bodies", "/office/units"): leads.units,
         ("origin", "/office/admin/settings/portal"): settings.portal_origin,
-        ("map", "/office/maps"): has_map(connection),
+        ("map", "/office/maps"): has_map(request.db),
         ("messages", f"{PATH}/messages"): any(
             outbox.is_set_up(settings) for outbox in (MAILS, TEXTS)
         ),

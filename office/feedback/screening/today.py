@@ -30,8 +30,7 @@ def unscreened(request: PageRequest) -> int:
     """Return the number of unscreened reports for the navigation; 0 for anybody but the centre."""
     if not request.user.may(SCREEN.allowed):
         return 0
-    with request.site.office.connect() as connection:
-        return queue_views.count_unscreened(connection)
+    return queue_views.count_unscreened(request.db)
 
 
 @cached_sql
@@ -49,9 +48,8 @@ def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each need that some case has."""
-    with request.site.office.connect() as connection:
-        row = connection.execute(_waiting_for(actor_of(request))).mappings().one()
-        by = due_by(connection, row["since"]) if row["since"] else None
+    row = request.db.execute(_waiting_for(actor_of(request))).mappings().one()
+    by = due_by(request.db, row["since"]) if row["since"] else None
     for need in LISTED_NEEDS:
         timed = by if need == "screening" else None
         if count := row[need]:

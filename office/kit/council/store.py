@@ -7,6 +7,7 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import Connection, Engine, select
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.reader import reader_of
 from office.kit.council.profile import NO_PROFILE, CouncilLevel, Profile
 from office.kit.council.tables import looks
 
@@ -38,8 +39,8 @@ def load_profile(engine: Engine) -> Profile:
 
     A sitting in the hall must be able to go on without the office's database.
     """
-    with suppress(SQLAlchemyError), engine.connect() as connection:
-        _last_read[engine] = read_profile(connection)
+    with suppress(SQLAlchemyError):
+        _last_read[engine] = read_profile(reader_of(engine))
     return last_profile(engine)
 
 

@@ -94,8 +94,7 @@ class Attachments(Struct, frozen=True):
         # all.
         unfinished, pending_jobs = pending_uploads(request, f"{page}/files")
         query = select(attachments, files).join(files).where(_attached_to(self.table.name, id))
-        with request.site.office.connect() as connection:
-            rows = fetch_all(connection, AttachedFile, query.order_by(attachments.c.id))
+        rows = fetch_all(request.db, AttachedFile, query.order_by(attachments.c.id))
         return AttachmentPanel(
             page=page,
             may_change=may_change,
@@ -110,10 +109,7 @@ class Attachments(Struct, frozen=True):
         """Return whether a row meets the condition `takes`, if there is one."""
         if self.takes is None:
             return True
-        with request.site.office.connect() as connection:
-            return bool(
-                connection.scalar(select(self.takes).where(primary_key_of(self.table) == id))
-            )
+        return bool(request.db.scalar(select(self.takes).where(primary_key_of(self.table) == id)))
 
     def _start_upload(self, request: PageRequest) -> Response:
         """Begin an upload to the URL's row, if the user may write it and it takes files."""
@@ -167,10 +163,9 @@ def pending_uploads(
     pending = select(jobs).where(
         *conditions, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE
     )
-    with request.site.office.connect() as connection:
-        pending_jobs = fetch_all(connection, StoredJob, pending.order_by(jobs.c.id))
-        incomplete = select(uploads).where(*conditions).filter_by(job=None)
-        unfinished = fetch_all(connection, StoredUpload, incomplete)
+    pending_jobs = fetch_all(request.db, StoredJob, pending.order_by(jobs.c.id))
+    incomplete = select(uploads).where(*conditions).filter_by(job=None)
+    unfinished = fetch_all(request.db, StoredUpload, incomplete)
     return unfinished, [describe(request, job) for job in pending_jobs]
 
 
@@ -212,10 +207,9 @@ def _get_row(request: PageRequest, table: Table, id: str, condition: ColumnEleme
     """Return the row with an id from the URL. A forbidden row is reported as not found."""
     key = primary_key_of(table)
     if re.fullmatch(r"\d{1,9}" if key.type.python_type is int else r"[\w.-]+", id):
-        with request.site.office.connect() as connection:
-            query = select(table).where(key == key.type.python_type(id), condition)
-            if row := connection.execute(query).first():
-                return row
+        query = select(table).where(key == key.type.python_type(id), condition)
+        if row := request.db.execute(query).first():
+            return row
     raise NotFound
 
 

@@ -53,10 +53,7 @@ class Evidence(Struct, frozen=True):
             return [], None
         accepted = [(upload, type) for upload, type in uploads if type]
         settings = request.site.auth.settings
-        with request.site.office.connect() as connection:
-            count = connection.execute(
-                select(func.count()).where(self._attached_to([id]))
-            ).scalar_one()
+        count = request.db.execute(select(func.count()).where(self._attached_to([id]))).scalar_one()
         if count + len(accepted) > MAX_FILES:
             raise UserError("files.too_many_attached", limit=MAX_FILES)
         size = sum(len(upload.content) for upload, _ in accepted)
@@ -82,8 +79,7 @@ class Evidence(Struct, frozen=True):
 
     def send(self, request: PageRequest, ids: Iterable[int]) -> Response:
         """Respond with the URL's `{file}` if it belongs to one of these rows."""
-        with request.site.office.connect() as connection:
-            rows = self.of(connection, ids)
+        rows = self.of(request.db, ids)
         return send_attachment(request, rows)
 
     def _attached_to(self, ids: Iterable[int]) -> ColumnElement[bool]:

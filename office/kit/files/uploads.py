@@ -75,9 +75,8 @@ def error_response(request: PageRequest, error: UserError) -> Response:
 def get_upload(request: PageRequest) -> StoredUpload:
     """Return the upload named in the URL. Another user's upload is reported as gone."""
     upload_id = request.path["upload"]
-    with request.site.office.connect() as connection:
-        query = select(uploads).filter_by(id=upload_id, owner=request.session.person)
-        upload = fetch_first(connection, StoredUpload, query) if upload_id.isalnum() else None
+    query = select(uploads).filter_by(id=upload_id, owner=request.session.person)
+    upload = fetch_first(request.db, StoredUpload, query) if upload_id.isalnum() else None
     if upload is None:
         raise UserError("files.upload_gone")
     return upload

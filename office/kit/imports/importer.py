@@ -129,8 +129,7 @@ class Importer:
 
     def today(self, request: PageRequest) -> Iterator[Todo]:
         """Yield one todo for the user's unfinished imports, linking to the newest."""
-        with request.site.office.connect() as connection:
-            drafts = self.waiting(connection, request)
+        drafts = self.waiting(request.db, request)
         if drafts:
             t = partial(text, request.user.language)
             yield Todo(
@@ -144,9 +143,8 @@ class Importer:
         """Show the upload form with unfinished and recent imports, or send the empty template."""
         if "template" in request.query:
             return self._download_workbook(request, None)
-        with request.site.office.connect() as connection:
-            drafts = self.waiting(connection, request)
-            recent = recent_imports(connection, request, self._draft_key)
+        drafts = self.waiting(request.db, request)
+        recent = recent_imports(request, self._draft_key)
         form = self.form(request.user.language)
         context = {"drafts": drafts, "recent": recent, "sent": request.form, "form": form}
         return render(request, "imports/front.html", importer=self, refusal=error, **context)
@@ -194,8 +192,7 @@ class Importer:
         """Remove what an undone import has stored outside the change log."""
 
     def _preview(self, request: PageRequest) -> Response:
-        with request.site.office.connect() as connection:
-            draft = self._drafts(connection, request).load()
+        draft = self._drafts(request.db, request).load()
         return self._render_preview(request, draft)
 
     def _render_preview(
@@ -213,10 +210,9 @@ class Importer:
 
     def _submit(self, request: PageRequest) -> Response:
         """Save the user's corrections, then handle the button that was pressed."""
-        with request.site.office.connect() as connection:
-            if is_resubmission(connection, request):
-                return request.redirect(f"{self.path}?done={submission_key(request)}")
-            stored = self._drafts(connection, request).load()
+        if is_resubmission(request.db, request):
+            return request.redirect(f"{self.path}?done={submission_key(request)}")
+        stored = self._drafts(request.db, request).load()
         labels = self._labels(request.user.language)
         draft = replace(
             stored, decisions=apply_form(stored.decisions, request.form, stored.review, labels)
@@ -306,9 +302,8 @@ class Importer:
 
     def reader(self, request: PageRequest) -> FormReader:
         """Return the reader. Override this and `add_all` to detect duplicates in another way."""
-        with request.site.office.connect() as connection:
-            rows = connection.execute(self.select_existing(actor_of(request))).mappings()
-            existing = {row["identity"]: dict(row) for row in rows}
+        rows = request.db.execute(self.select_existing(actor_of(request))).mappings()
+        existing = {row["identity"]: dict(row) for row in rows}
         identity_fields = self.table.c.identity.info["named_by"]
         return Reader(
             self._schema,

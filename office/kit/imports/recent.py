@@ -24,7 +24,7 @@ def remember_import(connection: Connection, request: PageRequest, kind: str, nam
     connection.execute(first.values(result=note))
 
 
-def recent_imports(connection: Connection, request: PageRequest, kind: str) -> list[RecentImport]:
+def recent_imports(request: PageRequest, kind: str) -> list[RecentImport]:
     """Return the user's latest imports of a kind that are not undone, newest first."""
     person, note = request.session.person, action_batches.c.result
     query = (
@@ -33,5 +33,5 @@ def recent_imports(connection: Connection, request: PageRequest, kind: str) -> l
         .order_by(action_batches.c.at.desc(), action_batches.c.change.desc())
         .limit(MOST_RECENT)
     )
-    imports = [RecentImport(*row) for row in connection.execute(query)]
-    return [entry for entry in imports if undoable_changes(connection, entry.act, person)]
+    imports = [RecentImport(*row) for row in request.db.execute(query)]
+    return [entry for entry in imports if undoable_changes(request.db, entry.act, person)]

@@ -16,11 +16,11 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write, write_rows
 from db.faults import is_busy
+from db.reader import read_scope
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.settings import Settings
 from office.kit.council.profile import call_with_profile
-from office.kit.council.serving import serving
 from office.kit.council.store import load_profile
 from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import queue
@@ -70,7 +70,7 @@ class Attempt:
         try:
             profile = load_profile(self._office)
             is_off = self._kind.module in profile.modules_off
-            with serving(self._office):
+            with read_scope(self._office):
                 outcome = None if is_off else call_with_profile(profile, self._run_job)
         except Interrupted:
             return

@@ -72,8 +72,7 @@ def _is_gone(request: PageRequest, values: Mapping[str, Any]) -> bool:
     if (table := office.tables.get(values.get("table", ""))) is None or "row" not in values:
         return False
     id = primary_key_of(table)
-    with request.site.office.connect() as connection:
-        return connection.scalar(select(id).where(id == values["row"])) is None
+    return request.db.scalar(select(id).where(id == values["row"])) is None
 
 
 def recent_jobs(

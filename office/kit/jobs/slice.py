@@ -42,17 +42,15 @@ def server_jobs(request: PageRequest) -> Response:
 def count_failed(request: PageRequest) -> int:
     """Count the failed jobs that have no owner, for the menu."""
     failed = jobs.c.owner.is_(None), jobs.c.state.in_((State.GIVEN_UP, State.REFUSED))
-    with request.site.office.connect() as connection:
-        return connection.execute(select(func.count()).where(*failed)).scalar_one()
+    return request.db.execute(select(func.count()).where(*failed)).scalar_one()
 
 
 def todos(request: PageRequest) -> list[Todo]:
     """Return the user's active, failed and held jobs for the home page."""
     query = select(jobs).filter_by(owner=request.session.person).order_by(jobs.c.id.desc()).limit(5)
-    with request.site.office.connect() as connection:
-        is_open = jobs.c.state.in_((*ACTIVE, State.GIVEN_UP))
-        is_open |= jobs.c.outcome["key"].as_string() == HELD
-        rows = fetch_all(connection, StoredJob, query.where(is_open))
+    is_open = jobs.c.state.in_((*ACTIVE, State.GIVEN_UP))
+    is_open |= jobs.c.outcome["key"].as_string() == HELD
+    rows = fetch_all(request.db, StoredJob, query.where(is_open))
     look = text(request.user.language, "jobs.look")
     return [
         Todo(title=job.title, detail=job.outcome, path=PATH, act=look, running=job.busy)
@@ -62,9 +60,8 @@ def todos(request: PageRequest) -> list[Todo]:
 
 def _render_list(request: PageRequest, title_key: str, condition: ColumnElement[bool]) -> Response:
     newest = select(jobs).order_by(jobs.c.due_at.is_(None), jobs.c.id.desc()).limit(MAX_LISTED)
-    with request.site.office.connect() as connection:
-        listed = fetch_all(connection, StoredJob, newest.where(condition))
-        summaries = [describe(request, job) for job in listed]
+    listed = fetch_all(request.db, StoredJob, newest.where(condition))
+    summaries = [describe(request, job) for job in listed]
     return render(request, "jobs/front.html", whose=title_key, jobs=summaries)
 
 

@@ -76,8 +76,7 @@ class Exporter:
         selection = self.listing.selection(request.form.get("query", ""))
         language = request.user.language
         visible = permitted(actor_of(request), self.read, self.listing.table)
-        with request.site.office.connect() as connection:
-            ids = chosen_ids(connection, request, self.listing, visible)
+        ids = chosen_ids(request.db, request, self.listing, visible)
         args = ExportArgs(
             ids=tuple(ids),
             table=str(self.listing.table.name),
@@ -155,8 +154,7 @@ class Exporter:
             jobs.c.id.in_(parse_ids([request.query.get("job", "")]))
         )
         query = outcomes.filter_by(kind=self.name, owner=request.session.person, state=State.DONE)
-        with request.site.office.connect() as connection:
-            outcome = connection.scalar(query)
+        outcome = request.db.scalar(query)
         if outcome is None:
             raise UserError("parts.export_gone")
         return send_file(request, outcome["values"]["digest"], outcome["values"]["name"])

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from sqlalchemy import Connection, literal, select, union_all
+from sqlalchemy import literal, select, union_all
 from starlette.responses import Response
 
 from db.engine import write
@@ -47,8 +47,7 @@ class _Line(NamedTuple):
 
 def todos(request: PageRequest, home: str = "/office") -> list[Todo]:
     """Return the user's to-dos that lead to pages below `home`."""
-    with request.site.office.connect() as connection:
-        lines = list(_lines(request, connection, home))
+    lines = list(_lines(request, home))
     to_people = any(mail.person for line in lines for mail in line.mails)
     names = accounts.names(request.site.auth) if to_people else {}
     action = OWN_DISMISS if home == MY else DISMISS
@@ -59,8 +58,7 @@ def dismiss(request: PageRequest) -> Response:
     """Remove one of the user's to-dos for everybody. A mail that has failed since then stays."""
     home = MY if request.user.path == OWN_DISMISS else "/office"
     last = parse_id(request.query.get("mail", ""))
-    with request.site.office.connect() as connection:
-        lines = list(_lines(request, connection, home))
+    lines = list(_lines(request, home))
     for line in lines:
         if last in (ids := [mail.id for mail in line.mails]):
             with write(request.site.office) as connection:
@@ -68,9 +66,9 @@ def dismiss(request: PageRequest) -> Response:
     return request.redirect(home)
 
 
-def _lines(request: PageRequest, connection: Connection, home: str) -> Iterator[_Line]:
+def _lines(request: PageRequest, home: str) -> Iterator[_Line]:
     """Yield what concerns the user. All kinds are asked in one query, if any mail has failed."""
-    failed = set(connection.scalars(_KINDS_FAILED))
+    failed = set(request.db.scalars(_KINDS_FAILED))
     kinds = [
         kind
         for declared in implementations_of(MAIL_KINDS)
@@ -87,11 +85,11 @@ def _lines(request: PageRequest, connection: Connection, home: str) -> Iterator[
     )
     query = union_all(*queries)
     found: dict[int, dict[int, list[_FailedMail]]] = defaultdict(lambda: defaultdict(list))
-    for mail in sorted(map(_FailedMail.from_row, connection.execute(query)), key=lambda it: it.id):
+    for mail in sorted(map(_FailedMail.from_row, request.db.execute(query)), key=lambda it: it.id):
         found[mail.place][mail.matter].append(mail)
     for place, matters in found.items():
         kind = kinds[place]
-        shown = kind.readable(request, connection, matters) if kind.readable else matters
+        shown = kind.readable(request, request.db, matters) if kind.readable else matters
         for matter in shown:
             paths = (path.format(matter) for path in kind.paths if path.startswith(home))
             if path := next((it for it in paths if may_see(request.site, request.user, it)), ""):

@@ -40,10 +40,7 @@ class MailboxForm(Form):
 
 def index(request: PageRequest) -> Response:
     """Render the notices as a page or, with `?drawer`, as a fragment for the drawer."""
-    with request.site.office.connect() as connection:
-        notices = [
-            summarize(request, row) for row in list_notices(connection, request.session.person)
-        ]
+    notices = [summarize(request, row) for row in list_notices(request.db, request.session.person)]
     template = "drawer" if "drawer" in request.query else "front"
     return render(
         request,
@@ -75,8 +72,7 @@ def follow(request: PageRequest) -> Response:
 
 def settings(request: PageRequest) -> Response:
     """Show the user's address and mailed topics."""
-    with request.site.office.connect() as connection:
-        box = get_mailbox(connection, request.session.person)
+    box = get_mailbox(request.db, request.session.person)
     form = MailboxForm(request.user.language, stored=box.as_dict() if box else None)
     return _render_settings(request, form, box.muted.split() if box else [])
 

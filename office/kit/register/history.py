@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from heapq import merge
 from typing import NamedTuple
 
-from sqlalchemy import Connection, Table
+from sqlalchemy import Table
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -41,7 +41,6 @@ class HistoryEvent(NamedTuple):
 
 
 def format_history(
-    connection: Connection,
     request: PageRequest,
     table: Table,
     id: int,
@@ -59,7 +58,7 @@ def format_history(
     language = request.user.language
     names[HUB_ACTOR] = text(language, "parts.the_system")
     steps = []
-    for revision in history(connection, table, id):
+    for revision in history(request.db, table, id):
         verb = deed(revision) or change_verb(revision.before, revision.after, revision.undoes)
         steps.append((revision, verb, list(differences(revision, columns, language))))
     imports = {revision.change for revision, verb, _ in steps if verb == IMPORTED}
@@ -68,7 +67,7 @@ def format_history(
         for revision, verb, changes in steps
         if verb == IMPORTED or revision.change not in imports
     ]
-    steps.extend(map(_attachment_step, attachment_history(connection, table, id)))
+    steps.extend(map(_attachment_step, attachment_history(request.db, table, id)))
     steps.sort(key=lambda step: step[0].change)
     logged = (
         HistoryEvent(revision.at, revision.actor, verb, changes)

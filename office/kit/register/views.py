@@ -118,16 +118,14 @@ def _render(
 def _list(register: Register, request: PageRequest) -> Response:
     """Show the list, with the result of the last action and the rows that it could not change."""
     refused = parse_ids(request.query.get("refused", "").split(",")[:MAX_NAMED_ROWS])
-    with request.site.office.connect() as connection:
-        context = {
-            # Read jobs first, so that one ending meanwhile is not shown as done above stale rows.
-            "jobs": recent_jobs(connection, request, register.jobs),
-            "list": ListPage(connection, request, register.listing, register.visible(request)),
-            "done": get_action_summary(connection, request, register.table),
-            "drafts": register.importer.waiting(connection, request),
-            "refused": refused
-            and register.rows(connection, actor_of(request), register.read, refused),
-        }
+    context = {
+        # Read jobs first, so that one ending meanwhile is not shown as done above stale rows.
+        "jobs": recent_jobs(request.db, request, register.jobs),
+        "list": ListPage(request.db, request, register.listing, register.visible(request)),
+        "done": get_action_summary(request.db, request, register.table),
+        "drafts": register.importer.waiting(request.db, request),
+        "refused": refused and register.rows(request.db, actor_of(request), register.read, refused),
+    }
     return _render(
         register, request, "list", **context, more_refused=len(refused) == MAX_NAMED_ROWS
     )
@@ -146,12 +144,9 @@ def _get_row(
 
 def _detail(register: Register, request: PageRequest) -> Response:
     """Show one row with its history and its files."""
-    with request.site.office.connect() as connection:
-        row = _get_row(register, connection, request, register.read)
-        done = get_action_summary(connection, request, register.table)
-        history = format_history(
-            connection, request, register.table, row["id"], register.fields.values()
-        )
+    row = _get_row(register, request.db, request, register.read)
+    done = get_action_summary(request.db, request, register.table)
+    history = format_history(request, register.table, row["id"], register.fields.values())
     files = register.attachments.panel(request, row)
     return _render(register, request, "detail", row=row, story=history, done=done, files=files)
 
@@ -165,17 +160,12 @@ def _get_edited_row(
 
 def _show_form(register: Register, request: PageRequest) -> Response:
     """Render the form, with its errors if it was submitted."""
-    with request.site.office.connect() as connection:
-        row = _get_edited_row(register, connection, request)
-        form = register.filled(connection, request, row)
-        is_valid = request.form and form.accepted()
-        duplicate = register.double_of(connection, request, form.data, row) if is_valid else None
-        has_conflict = any(field.theirs is not None for field in form.fields.values())
-        history = (
-            format_history(connection, request, register.table, row["id"], ())
-            if row and has_conflict
-            else []
-        )
+    row = _get_edited_row(register, request.db, request)
+    form = register.filled(request.db, request, row)
+    is_valid = request.form and form.accepted()
+    duplicate = register.double_of(request.db, request, form.data, row) if is_valid else None
+    has_conflict = any(field.theirs is not None for field in form.fields.values())
+    history = format_history(request, register.table, row["id"], ()) if row and has_conflict else []
     status = 400 if (form.errors or duplicate) and "check" not in request.form else 200
     return _render(
         register, request, "form", status, form=form, row=row, story=history, double=duplicate
@@ -232,9 +222,8 @@ def _split_selection(register: Register, request: PageRequest) -> tuple[list[int
     writable = register.visible(request) & permitted(
         actor_of(request), register.write, register.table
     )
-    with request.site.office.connect() as connection:
-        ids = chosen_ids(connection, request, register.listing, writable)
-        selected = chosen_ids(connection, request, register.listing, register.visible(request))
+    ids = chosen_ids(request.db, request, register.listing, writable)
+    selected = chosen_ids(request.db, request, register.listing, register.visible(request))
     return ids, sorted(set(selected) - set(ids))
 
 
@@ -242,8 +231,7 @@ def _confirm_delete(
     register: Register, request: PageRequest, ids: list[int], list_url: str
 ) -> Response:
     """Show the page that asks whether to delete these rows."""
-    with request.site.office.connect() as connection:
-        rows = register.rows(connection, actor_of(request), register.write, ids[:MAX_NAMED_ROWS])
+    rows = register.rows(request.db, actor_of(request), register.write, ids[:MAX_NAMED_ROWS])
     return _render(
         register,
         request,

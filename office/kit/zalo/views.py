@@ -49,8 +49,7 @@ def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) 
             return request.redirect(request.user.path)
         except UserError as refusal:
             error = refusal
-    with request.site.office.connect() as connection:
-        summary = consent.summarize(connection, request.site.auth.settings, recipient)
+    summary = consent.summarize(request.db, request.site.auth.settings, recipient)
     return render(
         request,
         "zalo/consent.html",

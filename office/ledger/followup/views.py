@@ -45,8 +45,7 @@ LEDGER_PATH = "/office/ledger/report"
 def ledger_page(request: PageRequest) -> Response:
     """Show the report on everything, or on the session in `?session=`."""
     session = parse_id(request.query.get("session", ""))
-    with request.site.office.connect() as connection:
-        report = ledger_report(connection, request.today, session)
+    report = ledger_report(request.db, request.today, session)
     return _respond(request, report, None, held=None, path=f"{LEDGER_PATH}?session={session}")
 
 
@@ -54,9 +53,8 @@ def session_page(request: PageRequest, refusal: UserError | None = None) -> Resp
     """Show the report to a session, and whether its filed copy is up to date."""
     context = get_session(request)
     report = _load_report(request, context.number)
-    with request.site.office.connect() as connection:
-        filed = last_filing(connection, context.number)
-        item = find_item(connection, report_matter(context.number), context.number, context.meeting)
+    filed = last_filing(request.db, context.number)
+    item = find_item(request.db, report_matter(context.number), context.number, context.meeting)
     state = "new"
     if filed and item and item.id == filed.item:
         current = fingerprint_of(build_paper(request, report, unheard=False).blocks)
@@ -94,8 +92,7 @@ def _load_report(request: PageRequest, session: int) -> FollowUpReport:
     schedule = request.site.sessions.schedule()
     if session not in schedule.plenary:
         raise UserError("followup.not_council")
-    with request.site.office.connect() as connection:
-        return session_report(connection, request.today, schedule, session)
+    return session_report(request.db, request.today, schedule, session)
 
 
 def _respond(
@@ -150,9 +147,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     session = next(planned, None)
     if not (session and request.user.roles_in(session) & RECORD_KEEPERS):
         return
-    with request.site.office.connect() as connection:
-        if not held_before(schedule, session) or last_filing(connection, session):
-            return
+    if not held_before(schedule, session) or last_filing(request.db, session):
+        return
     report = _load_report(request, session)
     if report.is_empty:
         return

@@ -31,9 +31,8 @@ class LetterImporter(Importer):
         """Return a file's reader, with the stored letters against which it finds duplicates."""
         known = select(*letters.c[KnownLetter._fields]).where(in_workspace(letters))
         bodies = select(letters.c.body).where(in_workspace(letters)).distinct()
-        with request.site.office.connect() as connection:
-            stored = [KnownLetter(*row) for row in connection.execute(known)]
-            spellings = Spellings(Directory(connection), bodies=tuple(connection.scalars(bodies)))
+        stored = [KnownLetter(*row) for row in request.db.execute(known)]
+        spellings = Spellings(Directory(request.db), bodies=tuple(request.db.scalars(bodies)))
         secret = key_of(request.site.auth.settings).digest("import", b"")
         language = request.user.language
         return LetterReader(schema(), RowForm, language, stored, request.today, secret, spellings)

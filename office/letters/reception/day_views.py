@@ -7,13 +7,13 @@ was taken as a letter or transferred to a body (an authority).
 
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import describe_deadline, load_deadlines
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
 from office.kit.changes import Change
@@ -49,21 +49,18 @@ def current(request: PageRequest) -> Response:
     over = days.c.ends < f"{localtime(request.now):%H:%M}"
     query = select(days).where(schedule.HELD, days.c.day == request.today)
     query = query.order_by(busy.desc(), over, days.c.starts)
-    with request.site.office.connect() as connection:
-        day = fetch_first(connection, ReceptionDay, query.limit(1))
+    day = fetch_first(request.db, ReceptionDay, query.limit(1))
     return _render_page(request, day) if day else schedule_views.year(request)
 
 
 def day_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        day = schedule.get_day(connection, parse_id(request.path["id"]))
+    day = schedule.get_day(request.db, parse_id(request.path["id"]))
     return _render_page(request, day)
 
 
 def turn(request: PageRequest) -> Response:
     """Call a number, let it wait again, or note that nobody came."""
-    with request.site.office.connect() as connection:
-        visit = operations.get_visit(connection, parse_id(request.path["id"]))
+    visit = operations.get_visit(request.db, parse_id(request.path["id"]))
     if request.form.get("to") not in TURNS:
         raise NotFound
 
@@ -80,9 +77,8 @@ def turn(request: PageRequest) -> Response:
 
 def hear(request: PageRequest) -> Response:
     """Keep what the visitor says; with a result, end the visit and call the next."""
-    with request.site.office.connect() as connection:
-        visit = operations.get_visit(connection, parse_id(request.path["id"]))
-        again = bool(request.form) and is_resubmission(connection, request)
+    visit = operations.get_visit(request.db, parse_id(request.path["id"]))
+    again = bool(request.form) and is_resubmission(request.db, request)
     result = _result(request.form)
     back = f"{DAYS}/{visit.day}"
     after = f"{back}?ended={visit.id}" if result else f"{back}?saved={visit.id}"
@@ -123,8 +119,7 @@ def _save_hearing(
 
 
 def _day_of(request: PageRequest, visit: Visit) -> ReceptionDay:
-    with request.site.office.connect() as connection:
-        return schedule.get_day(connection, visit.day)
+    return schedule.get_day(request.db, visit.day)
 
 
 def _form(request: PageRequest, visit: Visit, sent: dict[str, str] | None) -> HearingForm:
@@ -145,17 +140,16 @@ def _render_page(
     `returned` is a refused form with its visit. It keeps its words even if the visit has moved on.
     """
     values: dict[str, Any] = {"keeps": may(actor_of(request), KEEP, None), "crowd": CROWD}
-    with request.site.office.connect() as connection:
-        queue = operations.list_visits(connection, day.id)
-        shown = Identities(connection, request.site.auth.settings).shown(
-            visit.writer for visit in queue
-        )
-        inside = next((visit for visit in queue if visit.state == State.CALLED), None)
-        inside, form = returned or (inside, _form(request, inside, None) if inside else None)
-        if inside and form:
-            values |= _hearing_values(connection, request, day, inside, shown[inside.writer], form)
-        values["following"] = operations.next_in_turn(connection, day.id)
-        values["others"] = schedule.list_days(connection, days.c.day == day.day, schedule.HELD)
+    queue = operations.list_visits(request.db, day.id)
+    shown = Identities(request.db, request.site.auth.settings).shown(
+        visit.writer for visit in queue
+    )
+    inside = next((visit for visit in queue if visit.state == State.CALLED), None)
+    inside, form = returned or (inside, _form(request, inside, None) if inside else None)
+    if inside and form:
+        values |= _hearing_values(request, day, inside, shown[inside.writer], form)
+    values["following"] = operations.next_in_turn(request.db, day.id)
+    values["others"] = schedule.list_days(request.db, days.c.day == day.day, schedule.HELD)
     by_id = {str(visit.id): visit for visit in queue}
     values |= {
         value: by_id.get(request.query.get(value, "")) for value in ("came", "saved", "ended")
@@ -166,7 +160,6 @@ def _render_page(
 
 
 def _hearing_values(
-    connection: Connection,
     request: PageRequest,
     day: ReceptionDay,
     visit: Visit,
@@ -174,16 +167,18 @@ def _hearing_values(
     form: HearingForm,
 ) -> dict[str, Any]:
     """Return the template values beside the visitor who is heard, and prefill the likely body."""
-    place = commune_of(connection, visitor, day.day)
+    place = commune_of(request.db, visitor, day.day)
     # The body that a guess names may be the very one that is denounced.
     guessed = not (request.form or visit.body or visit.said or visitor.protected)
-    body, bodies = likely_body(connection, visit, place, day.day)
+    body, bodies = likely_body(request.db, visit, place, day.day)
     if guessed:
         form.body.data = body
     code = limit_of(visit.kind, LetterState.RECEIVED) or ""
     return {
-        "related": find_related(connection, request.site.auth.settings, visit, place),
+        "related": find_related(request.db, request.site.auth.settings, visit, place),
         "bodies": bodies,
-        "due": describe_deadline(request.user.language, Deadlines(connection).due(code, day.day)),
+        "due": describe_deadline(
+            request.user.language, load_deadlines(request.db).due(code, day.day)
+        ),
         "since": visit.called_at and f"{localtime(visit.called_at):%H:%M}",
     }

@@ -31,13 +31,11 @@ from office.letters.reception.rules import Consent
 from office.letters.reception.tables import Visit, recordings
 
 
-def listed(
-    connection: Connection, request: PageRequest, visit: Visit, visitor: WriterView
-) -> dict[str, object]:
+def listed(request: PageRequest, visit: Visit, visitor: WriterView) -> dict[str, object]:
     """Return a visit's recordings, its unfinished uploads and their jobs, for the template."""
     key = None if visitor.protected else key_of(request.site.auth.settings)
     unfinished, jobs = pending_uploads(request, f"{VISITS}/{visit.id}/recordings")
-    kept = scans.scans_of(connection, visit.id, key, OF_VISITS)
+    kept = scans.scans_of(request.db, visit.id, key, OF_VISITS)
     return {"kept": kept, "unfinished": unfinished, "jobs": jobs}
 
 
@@ -49,8 +47,7 @@ def _get_visit(connection: Connection, request: PageRequest, action: Policy) -> 
 
 def _require_consent(request: PageRequest) -> int:
     """Return the id of the visit in the URL. Refuse unless the visitor agreed to a recording."""
-    with request.site.office.connect() as connection:
-        visit = _get_visit(connection, request, KEEP)
+    visit = _get_visit(request.db, request, KEEP)
     if visit.consent != Consent.GIVEN:
         raise UserError("reception.consent_needed")
     return visit.id

@@ -13,7 +13,7 @@ from datetime import date
 from functools import partial
 from typing import cast
 
-from sqlalchemy import ColumnElement, Connection, Table, and_, case, func, select
+from sqlalchemy import ColumnElement, Table, and_, case, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -97,7 +97,7 @@ def joined(today: date) -> Table:
     return cast("Table", query.select_from(tables).subquery())
 
 
-def listing(connection: Connection, request: PageRequest, path: str, year: int) -> Register:
+def listing(request: PageRequest, path: str, year: int) -> Register:
     """Return the register's list with its filters and tabs for a year."""
     today = localtime(request.now).date()
     table, month = joined(today), today.month if year == today.year else 12
@@ -117,15 +117,13 @@ def listing(connection: Connection, request: PageRequest, path: str, year: int) 
             "reception.standing_late": "standing.0=late",
         },
         order=(table.c.number.desc(),),
-        identities=Identities(connection, request.site.auth.settings),
+        identities=Identities(request.db, request.site.auth.settings),
     )
 
 
-def lines_of(
-    connection: Connection, request: PageRequest, stored: Iterable[EntryWithLetter]
-) -> list[Line]:
+def lines_of(request: PageRequest, stored: Iterable[EntryWithLetter]) -> list[Line]:
     """Mask protected visitors in the entries, and add each one's visitor and status badge."""
-    identities = Identities(connection, request.site.auth.settings)
+    identities = Identities(request.db, request.site.auth.settings)
     masked = identities.masked(stored)
     visitors = identities.shown(entry.writer for entry in masked)
     today = localtime(request.now).date()
@@ -137,10 +135,10 @@ def lines_of(
     return lines
 
 
-def lines_of_visit(connection: Connection, request: PageRequest, visit: int) -> list[Line]:
+def lines_of_visit(request: PageRequest, visit: int) -> list[Line]:
     table = joined(localtime(request.now).date())
     query = select(table).where(table.c.visit == visit).order_by(table.c.id)
-    return lines_of(connection, request, fetch_all(connection, EntryWithLetter, query))
+    return lines_of(request, fetch_all(request.db, EntryWithLetter, query))
 
 
 def _status_badge(line: EntryWithLetter, language: str, today: date) -> tuple[str, str]:

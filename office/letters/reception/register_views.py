@@ -33,19 +33,16 @@ HEADINGS = (
 def page(request: PageRequest) -> Response:
     """Show a year's entries, and point out the one whose answer has been overdue the longest."""
     year = year_of(request)
-    with request.site.office.connect() as connection:
-        book = register.listing(connection, request, request.user.path, year)
-        of_year = book.table.c.year == year
-        listed = ListPage(connection, request, book, of_year)
-        late = select(book.table).where(of_year, book.table.c.standing == "late")
-        longest = fetch_first(connection, EntryWithLetter, late.order_by(book.table.c.due).limit(1))
-        years = {
-            *connection.scalars(select(entries.c.year).distinct()),
-            localtime(request.now).year,
-        }
-        lines = register.lines_of(
-            connection, request, map(EntryWithLetter.from_mapping, listed.rows)
-        )
+    book = register.listing(request, request.user.path, year)
+    of_year = book.table.c.year == year
+    listed = ListPage(request.db, request, book, of_year)
+    late = select(book.table).where(of_year, book.table.c.standing == "late")
+    longest = fetch_first(request.db, EntryWithLetter, late.order_by(book.table.c.due).limit(1))
+    years = {
+        *request.db.scalars(select(entries.c.year).distinct()),
+        localtime(request.now).year,
+    }
+    lines = register.lines_of(request, map(EntryWithLetter.from_mapping, listed.rows))
     values: dict[str, Any] = {"list": listed, "lines": lines, "year": year, "longest": longest}
     values["years"] = {entry: path_of(request, REGISTER, entry) for entry in sorted(years - {year})}
     return render(request, "reception/register.html", today=localtime(request.now).date(), **values)
@@ -58,13 +55,10 @@ def as_file(request: PageRequest) -> Response:
     """
     year, language = year_of(request), request.user.language
     kind = "xlsx" if request.query.get("format") == "xlsx" else "pdf"
-    with request.site.office.connect() as connection:
-        book = register.listing(connection, request, REGISTER, year)
-        selection = book.selection(request.query)
-        query = book.rows(selection).where(book.table.c.year == year)
-        lines = register.lines_of(
-            connection, request, fetch_all(connection, EntryWithLetter, query)
-        )
+    book = register.listing(request, REGISTER, year)
+    selection = book.selection(request.query)
+    query = book.rows(selection).where(book.table.c.year == year)
+    lines = register.lines_of(request, fetch_all(request.db, EntryWithLetter, query))
     title = text(language, "reception.register_of", year=year)
     table = [
         [text(language, value) for value in HEADINGS],

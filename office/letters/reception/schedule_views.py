@@ -45,12 +45,11 @@ def year(request: PageRequest) -> Response:
     asked, today = year_asked(request), localtime(request.now).date()
     counted = select(visits.c.day, func.count()).join(days).where(schedule.in_year(asked))
     coming = select(days).where(schedule.HELD, days.c.day >= today).order_by(*schedule.IN_ORDER)
-    with request.site.office.connect() as connection:
-        receptions = schedule.list_days(connection, schedule.in_year(asked))
-        values: dict[str, Any] = {"done": get_action_summary(connection, request, days)}
-        values["visits"] = dict(connection.execute(counted.group_by(visits.c.day)).all())
-        values["without_host"] = schedule.without_host(connection, receptions, today)
-        values["coming"] = fetch_first(connection, ReceptionDay, coming.limit(1))
+    receptions = schedule.list_days(request.db, schedule.in_year(asked))
+    values: dict[str, Any] = {"done": get_action_summary(request.db, request, days)}
+    values["visits"] = dict(request.db.execute(counted.group_by(visits.c.day)).all())
+    values["without_host"] = schedule.without_host(request.db, receptions, today)
+    values["coming"] = fetch_first(request.db, ReceptionDay, coming.limit(1))
     values["months"] = [
         (month, [*of_month])
         for month, of_month in groupby(receptions, lambda reception: reception.day.month)
@@ -66,8 +65,7 @@ def add(request: PageRequest) -> Response:
     form = SeriesForm(request.user.language, _hosts(request), request.form or None)
     if not request.form:
         latest = select(days.c.place).order_by(days.c.id.desc()).limit(1)
-        with request.site.office.connect() as connection:
-            form.place.data = connection.scalar(latest) or ""
+        form.place.data = request.db.scalar(latest) or ""
         form.day.data = localtime(request.now).date()
     if not (request.form and form.accepted()):
         return render(request, "reception/day_form.html", form=form, row=None)
@@ -82,8 +80,7 @@ def add(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     """Show the form of a day, or change, cancel or restore the day."""
-    with request.site.office.connect() as connection:
-        reception = schedule.get_day(connection, parse_id(request.path["id"]))
+    reception = schedule.get_day(request.db, parse_id(request.path["id"]))
     hosts = {reception.person: reception.host} | _hosts(request)
     form = DayForm(request.user.language, hosts, request.form or None, reception.as_dict())
     if "cancelled" in request.form:
@@ -123,9 +120,8 @@ def undo(request: PageRequest) -> Response:
 def as_file(request: PageRequest) -> Response:
     """Send the schedule as a notice or a calendar file. Hosts who cannot act are left unnamed."""
     asked, month = year_asked(request), parse_id(request.query.get("month", ""))
-    with request.site.office.connect() as connection:
-        stored = schedule.list_days(connection, schedule.in_year(asked))
-        unnamed = schedule.without_host(connection, stored, request.today)
+    stored = schedule.list_days(request.db, schedule.in_year(asked))
+    unnamed = schedule.without_host(request.db, stored, request.today)
     receptions = [
         structs.replace(reception, host="") if reception.id in unnamed else reception
         for reception in stored
@@ -146,8 +142,7 @@ def as_file(request: PageRequest) -> Response:
 def my_schedule(request: PageRequest) -> Response:
     """Show the coming days that the user hosts, or send them as a calendar file."""
     theirs = days.c.person == request.session.person, days.c.day >= localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        receptions = schedule.list_days(connection, *theirs)
+    receptions = schedule.list_days(request.db, *theirs)
     if request.query.get("format") == "ics":
         return _calendar(request, receptions, OWN)
     return render(request, "reception/own.html", rows=receptions)
@@ -175,16 +170,14 @@ def _calendar(request: PageRequest, receptions: Iterable[ReceptionDay], path: st
 
 
 def _council(request: PageRequest) -> Meeting:
-    with request.site.office.connect() as connection:
-        return council_on(connection, request.site, request.today)
+    return council_on(request.db, request.site, request.today)
 
 
 def _hosts(request: PageRequest) -> dict[str, str]:
     """Return the names of the delegates who can receive citizens, by id and leaders first."""
     roster = sorted(roster_of(_council(request)), key=lambda delegate: not delegate.leads)
     names = {delegate.id: delegate.listed for delegate in roster}
-    with request.site.office.connect() as connection:
-        return only_able(connection, request, Action.SERVE, names)
+    return only_able(request.db, request, Action.SERVE, names)
 
 
 def _host_name(request: PageRequest, person: str) -> str:

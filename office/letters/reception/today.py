@@ -29,10 +29,7 @@ class _DayWithQueue(ReceptionDay, frozen=True):
 def waiting(request: PageRequest) -> int:
     """Count the visitors who wait or are being heard, today or on a past day."""
     counted = select(func.count()).select_from(visits.join(days))
-    with request.site.office.connect() as connection:
-        return (
-            connection.scalar(counted.where(OPEN, days.c.day <= localtime(request.now).date())) or 0
-        )
+    return request.db.scalar(counted.where(OPEN, days.c.day <= localtime(request.now).date())) or 0
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
@@ -47,8 +44,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     query = select(days, count.label("waiting")).order_by(*schedule.IN_ORDER)
     concerns_user = is_host | unfinished | (days.c.day == now) if keeps else is_host
     query = query.where(schedule.HELD, concerns_user)
-    with request.site.office.connect() as connection:
-        receptions = fetch_all(connection, _DayWithQueue, query)
+    receptions = fetch_all(request.db, _DayWithQueue, query)
     for reception in receptions:
         if keeps and reception.day <= now:
             yield _todo(

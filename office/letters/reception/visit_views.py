@@ -8,7 +8,6 @@ from collections.abc import Callable
 from typing import Any
 
 from msgspec import structs
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.clock import localtime
@@ -37,8 +36,7 @@ OF_THE_LETTER = ("kind", "result", "body")  # once there is one, they change on 
 
 def arrive(request: PageRequest) -> Response:
     """Show the form for an arriving visitor, or give them their number."""
-    with request.site.office.connect() as connection:
-        day = schedule.get_day(connection, parse_id(request.path["id"]))
+    day = schedule.get_day(request.db, parse_id(request.path["id"]))
     form = ArrivalForm(request.user.language, form_with_withheld_fields(request))
     now = localtime(request.now)
     if not request.form:
@@ -53,9 +51,8 @@ def arrive(request: PageRequest) -> Response:
 
 def edit(request: PageRequest) -> Response:
     """Edit a visit. Once it is in the register, this adds a correcting line."""
-    with request.site.office.connect() as connection:
-        visit, day, visitor = _load_visit(connection, request)
-        lines = operations.list_entries(connection, visit.id)
+    visit, day, visitor = _load_visit(request)
+    lines = operations.list_entries(request.db, visit.id)
     stored = {**visit.as_dict(), **(structs.asdict(visitor.writer) if visitor.writer else {})}
     form_class = CorrectionForm if visit.state == State.DONE else ArrivalForm
     form = form_class(request.user.language, request.form or None, stored)
@@ -78,13 +75,12 @@ def edit(request: PageRequest) -> Response:
 
 
 def visit_page(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        visit, day, visitor = _load_visit(connection, request)
-        values: dict[str, Any] = {
-            "lines": register.lines_of_visit(connection, request, visit.id),
-            "letter": visit.letter and store.get_letter(connection, visit.letter),
-            "recordings": recording.listed(connection, request, visit, visitor),
-        }
+    visit, day, visitor = _load_visit(request)
+    values: dict[str, Any] = {
+        "lines": register.lines_of_visit(request, visit.id),
+        "letter": visit.letter and store.get_letter(request.db, visit.letter),
+        "recordings": recording.listed(request, visit, visitor),
+    }
     keeps = may(actor_of(request), KEEP, None)
     return render(
         request, "reception/visit.html", visit=visit, row=day, who=visitor, keeps=keeps, **values
@@ -93,20 +89,17 @@ def visit_page(request: PageRequest) -> Response:
 
 def slip(request: PageRequest) -> Response:
     """Send the visitor's receipt as a file. Only a visit that became a letter has one."""
-    with request.site.office.connect() as connection:
-        visit, day, visitor = _load_visit(connection, request)
-        code = store.get_letter(connection, visit.letter or 0).code
+    visit, day, visitor = _load_visit(request)
+    code = store.get_letter(request.db, visit.letter or 0).code
     name = f"phieu-hen-{day.day:%d-%m-%Y}-so-{visit.ticket}"
     return papers.send(request, papers.slip(request, visit, day, visitor, code), name)
 
 
-def _load_visit(
-    connection: Connection, request: PageRequest
-) -> tuple[Visit, ReceptionDay, WriterView]:
+def _load_visit(request: PageRequest) -> tuple[Visit, ReceptionDay, WriterView]:
     """Return the visit in the URL with its day and its visitor."""
-    visit = operations.get_visit(connection, parse_id(request.path["id"]))
-    visitor = Identities(connection, request.site.auth.settings).one(visit.writer)
-    return visit, schedule.get_day(connection, visit.day), visitor
+    visit = operations.get_visit(request.db, parse_id(request.path["id"]))
+    visitor = Identities(request.db, request.site.auth.settings).one(visit.writer)
+    return visit, schedule.get_day(request.db, visit.day), visitor
 
 
 def _show_or_save(
@@ -118,8 +111,7 @@ def _show_or_save(
 ) -> Response:
     """Show a form, or run `work` if it is valid and redirect to the URL that it returns."""
     error = None
-    with request.site.office.connect() as connection:
-        again = bool(request.form) and is_resubmission(connection, request)
+    again = bool(request.form) and is_resubmission(request.db, request)
     try:
         if again or (request.form and form.accepted()):
             return request.redirect(str(run_idempotent(request, work)))

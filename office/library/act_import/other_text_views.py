@@ -43,8 +43,7 @@ def choose(request: PageRequest) -> Response:
     choice = request.form.get("act", "")
     truthy_or_404(choice in CHOICES)
     try:
-        with request.site.office.connect() as connection:
-            action = prepare_choice(connection, _load_as_seen(connection, request), choice)
+        action = prepare_choice(request.db, _load_as_seen(request.db, request), choice)
         with change(request.site.office, request.acting_user, request.now) as tx:
             tx.request = request
             other = _load_as_seen(tx.connection, request)
@@ -56,8 +55,7 @@ def choose(request: PageRequest) -> Response:
 
 def original(request: PageRequest) -> Response:
     """Send the file from which the other text was imported."""
-    with request.site.office.connect() as connection:
-        other = load_other_text(connection, parse_id(request.path["id"]))
+    other = load_other_text(request.db, parse_id(request.path["id"]))
     return send_file(request, or_404(other.file), other.file_name)
 
 
@@ -70,8 +68,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     key, may_keep = Subject.parse(subject).key, request.user.may(KEEP.allowed)
     query = select(*other_texts.c["id", "state", "file_name"]).order_by(other_texts.c.id)
     query = query.where((other_texts.c.act == key) | (other_texts.c.separate == key))
-    with request.site.office.connect() as connection:
-        rows = [row for row in connection.execute(query) if may_keep or row.state == WAITING]
+    rows = [row for row in request.db.execute(query) if may_keep or row.state == WAITING]
     return {"rows": rows, "path": PATH, "may_keep": may_keep} if rows else None
 
 
@@ -95,10 +92,9 @@ def _clauses(paragraphs: Sequence[str]) -> list[Clause]:
 
 def _render(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Render the comparison, with one page of the clauses that differ."""
-    with request.site.office.connect() as connection:
-        other = load_other_text(connection, parse_id(request.path["id"]))
-        act = or_404(load_acts(connection, [other.act], request.today).get(other.act))
-        current = load_paragraphs(connection, other.act)
+    other = load_other_text(request.db, parse_id(request.path["id"]))
+    act = or_404(load_acts(request.db, [other.act], request.today).get(other.act))
+    current = load_paragraphs(request.db, other.act)
     lines = compare(_clauses(current), _clauses(other.paragraphs))
     differences = [line for line in lines if line.fate != Fate.SAME]
     paginator = Paginator(request, len(differences), path=f"{PATH}/texts/{other.id}")

@@ -66,22 +66,21 @@ def _render(
     errors: Mapping[int, UserError] | None = None,
 ) -> Response:
     """Render the import page. If `acts` or `errors` are given, it lists only those."""
-    with request.site.office.connect() as connection:
-        progress = load_progress(connection)
-        progress["voting"] = should_wait_for_vote(request.site.auth.settings.data_dir)
-        pending = review.count_pending(connection)
-        newest = connection.scalar(select(func.max(entered.c.id))) or 0
-        relation_ids = list(errors or ())
-        paginator, texts, own = None, [], []
-        if not (acts or errors or "since" in request.query):
-            paginator = Paginator(request, sum(pending) - pending.clear, path=PATH)
-            texts = review.load_waiting(connection, paginator)
-            own = review.load_own(connection, pending, paginator)
-            act_ids, relation_ids = review.page_ids(connection, pending, paginator)
-            acts = review.load_doubtful(connection, request, act_ids)
-        relations = load_relations(connection, relation_ids) if relation_ids else []
-        passages = load_passages(connection, relation_ids)
-        questioned = load_questioned(connection, relations)
+    progress = load_progress(request.db)
+    progress["voting"] = should_wait_for_vote(request.site.auth.settings.data_dir)
+    pending = review.count_pending(request.db)
+    newest = request.db.scalar(select(func.max(entered.c.id))) or 0
+    relation_ids = list(errors or ())
+    paginator, texts, own = None, [], []
+    if not (acts or errors or "since" in request.query):
+        paginator = Paginator(request, sum(pending) - pending.clear, path=PATH)
+        texts = review.load_waiting(request.db, paginator)
+        own = review.load_own(request.db, pending, paginator)
+        act_ids, relation_ids = review.page_ids(request.db, pending, paginator)
+        acts = review.load_doubtful(request.db, request, act_ids)
+    relations = load_relations(request.db, relation_ids) if relation_ids else []
+    passages = load_passages(request.db, relation_ids)
+    questioned = load_questioned(request.db, relations)
     version = "-".join(map(str, (newest, *pending)))
     return render(
         request,
@@ -111,9 +110,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the office's to-do while files wait or have failed, or anything needs review."""
     if not request.user.roles & OFFICE:
         return
-    with request.site.office.connect() as connection:
-        pending = review.count_pending(connection)
-        files = count_files(connection)
+    pending = review.count_pending(request.db)
+    files = count_files(request.db)
     counts = {
         "acts": pending.doubtful + pending.clear + pending.own,
         "relations": pending.relations,

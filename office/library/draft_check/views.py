@@ -58,8 +58,7 @@ def for_version(request: PageRequest, subject: str) -> TitledReports | None:
 def for_meeting(request: PageRequest, subject: str) -> TitledReports | None:
     """Check a body's own drafts, and the council's drafts that it appraises."""
     session = Subject.parse(subject).id
-    with request.site.office.connect() as connection:
-        listed = listed_in(session, appraised_items(connection, session))
+    listed = listed_in(session, appraised_items(request.db, session))
     return _check_newest(request, readable_in_meeting(reader_of(request)) & listed) or None
 
 

@@ -56,32 +56,30 @@ def _may_read(connection: Connection, request: PageRequest, key: str) -> bool:
     return connection.scalar(query.limit(1)) is not None
 
 
-def _get_act(connection: Connection, request: PageRequest) -> Act:
+def _get_act(request: PageRequest) -> Act:
     """Return the act in the path, or raise NotFound if the user may not read it."""
     key = request.path["key"].replace("\0", "")
     acts = (
-        load_acts(connection, [key], request.today) if _may_read(connection, request, key) else {}
+        load_acts(request.db, [key], request.today) if _may_read(request.db, request, key) else {}
     )
     return or_404(acts.get(key))
 
 
 def _grounds(request: PageRequest, language: str) -> Grounds:
     """Load the grounds that the query asks for, quoting only acts that the user may read."""
-    with request.site.office.connect() as connection:
-        audience = Audience(
-            language,
-            lambda key, excerpt: f"{MY_ACTS}/{key}#{section_anchor(excerpt.section)}",
-            may_read=partial(_may_read, connection, request),
-        )
-        act = _get_act(connection, request)
-        return load_grounds(connection, act, request.query["grounds"], audience)
+    audience = Audience(
+        language,
+        lambda key, excerpt: f"{MY_ACTS}/{key}#{section_anchor(excerpt.section)}",
+        may_read=partial(_may_read, request.db, request),
+    )
+    act = _get_act(request)
+    return load_grounds(request.db, act, request.query["grounds"], audience)
 
 
 def _describe(request: PageRequest, language: str, only: str = "") -> dict[str, object]:
     """Return the act with all its sections, or `only` the one with that anchor."""
-    with request.site.office.connect() as connection:
-        act = _get_act(connection, request)
-        sections = load_text(connection, act.key)
+    act = _get_act(request)
+    sections = load_text(request.db, act.key)
     force, key = act.force(), act.key
     territory = act.territory and text(language, "life.territory", territory=act.territory)
     return {

@@ -65,8 +65,7 @@ class VillageImporter(Importer):
     def reader(self, request: PageRequest) -> FormReader:
         """Return the usual reader of a file, extended with the communes and today's date."""
         usual = astuple(super().reader(request))
-        with request.site.office.connect() as connection:
-            arguments: Any = (*usual, gazetteer(connection), request.today)
+        arguments: Any = (*usual, gazetteer(request.db), request.today)
         return VillageReader(*arguments)
 
 

@@ -36,10 +36,9 @@ def edit(request: PageRequest) -> Response:
     names = accounts.names(request.site.auth)
     schedule = request.site.sessions.schedule()
     parsed = parse_settings_form(request.form, request.user.language)
-    with request.site.office.connect() as connection:
-        body, form = _load(request, connection, names)
-        guests = representatives(connection, body.rules.invited, request.today)
-        settings = body_settings(connection, body.key)
+    body, form = _load(request, request.db, names)
+    guests = representatives(request.db, body.rules.invited, request.today)
+    settings = body_settings(request.db, body.key)
 
     def save(tx: Change, form: RulesForm) -> int:
         old = body_settings(tx.connection, body.key)

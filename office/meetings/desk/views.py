@@ -17,6 +17,5 @@ def assignees(request: PageRequest) -> Response:
     """Answer with the names of the units that have not been dissolved, as JSON."""
     get_session(request)
     exists = unit.c.last_day.is_(None) | (unit.c.last_day >= localtime(request.now).date())
-    with request.site.office.connect() as connection:
-        names = connection.scalars(select(unit.c.name).where(exists).order_by(unit.c.id)).all()
+    names = request.db.scalars(select(unit.c.name).where(exists).order_by(unit.c.id)).all()
     return json_response(list(names))

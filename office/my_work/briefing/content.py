@@ -72,25 +72,25 @@ class BriefedPetition(Petition, frozen=True):
     late: bool | None
 
 
-def constituency_counts(connection: Connection, request: PageRequest) -> Counts:
+def constituency_counts(request: PageRequest) -> Counts:
     """Count the unsettled petitions and the promises of the user's constituency."""
-    places = constituency(connection, request)
-    rows = _petitions(connection, request.today, places.petition_ids(connection))
-    promises = list(_promises(connection, request, places, {row.id for row in rows}))
+    places = constituency(request.db, request)
+    rows = _petitions(request.db, request.today, places.petition_ids(request.db))
+    promises = list(_promises(request, places, {row.id for row in rows}))
     return Counts(places.title, sum(not _is_settled(row) for row in rows), len(promises))
 
 
-def sections(connection: Connection, request: PageRequest, places: Places) -> dict[str, list[Item]]:
+def sections(request: PageRequest, places: Places) -> dict[str, list[Item]]:
     """Return the items under each heading."""
     language = request.user.language
     t = partial(text, language)
-    rows = _petitions(connection, request.today, places.petition_ids(connection))
+    rows = _petitions(request.db, request.today, places.petition_ids(request.db))
     ids = [petition.id for petition in rows]
     last_answers = {
         answer.petition: answer
         for chunk in chunked(ids)
         for answer in fetch_all(
-            connection, PetitionAnswer, GIVEN.where(answers.c.petition.in_(chunk))
+            request.db, PetitionAnswer, GIVEN.where(answers.c.petition.in_(chunk))
         )
     }
     unsettled, settled = [], []
@@ -102,9 +102,9 @@ def sections(connection: Connection, request: PageRequest, places: Places) -> di
     result = {t("briefing.open"): unsettled}
     if settled:
         result[t("briefing.settled")] = settled
-    if promises := list(_promises(connection, request, places, set(ids))):
+    if promises := list(_promises(request, places, set(ids))):
         result[t("briefing.promises")] = promises
-    return result | _resolutions(connection, request)
+    return result | _resolutions(request)
 
 
 def describe_petitions(
@@ -172,7 +172,7 @@ def _quote(language: str, answer: PetitionAnswer) -> str:
 
 
 def _promises(
-    connection: Connection, request: PageRequest, places: Places, petition_ids: Collection[int]
+    request: PageRequest, places: Places, petition_ids: Collection[int]
 ) -> Iterator[Item]:
     """Yield the promises that are linked to one of the petitions, or that name a place."""
     if not module_on("supervision"):
@@ -180,11 +180,11 @@ def _promises(
     language = request.user.language
     linked = {
         promise.id
-        for thread in spoken_threads(connection, unheard=False)
+        for thread in spoken_threads(request.db, unheard=False)
         if any(row.id in petition_ids for row in thread.petitions)
         for promise in thread.promises
     }
-    for promise, _, judgement in verdicts.judged_promises(connection, request.today):
+    for promise, _, judgement in verdicts.judged_promises(request.db, request.today):
         is_local = promise.id in linked or places.are_named_in(promise.text)
         is_recent = (judgement.kept_on or request.today) >= request.today - RECENT
         if is_local and is_recent and request.user.knows_of(promise.session):
@@ -198,7 +198,7 @@ def _promises(
             )
 
 
-def _resolutions(connection: Connection, request: PageRequest) -> dict[str, list[Item]]:
+def _resolutions(request: PageRequest) -> dict[str, list[Item]]:
     """Return what the council adopted in public, at the last session that has such resolutions."""
     schedule = request.site.sessions.schedule()
     adopted = select(*texts.c["title", "notation"]).select_from(KEPT).order_by(resolutions.c.id)
@@ -207,7 +207,7 @@ def _resolutions(connection: Connection, request: PageRequest) -> dict[str, list
     for number in schedule.latest_first:
         if number not in schedule.plenary:
             continue
-        if rows := connection.execute(adopted.where(resolutions.c.session == number)).all():
+        if rows := request.db.execute(adopted.where(resolutions.c.session == number)).all():
             name = schedule.names[number]
             heading = text(request.user.language, "briefing.resolutions", session=name)
             return {heading: [Item(row.notation or unnumbered, row.title) for row in rows]}

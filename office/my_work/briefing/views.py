@@ -59,15 +59,14 @@ def _paragraphs(number: int, item: Item) -> Iterator[Paragraph]:
 
 def briefing(request: PageRequest) -> Response:
     """Show the briefing for one meeting or for the constituency, or send it as a PDF."""
-    with request.site.office.connect() as connection:
-        meeting = get_own_meeting(connection, request) if "id" in request.path else None
-        if meeting and meeting.place:
-            places = Places(connection, request.today)
-            places.add(meeting.commune, meeting.place)
-        else:
-            places = constituency(connection, request)
-        sections = content.sections(connection, request, places)
-        coming = [] if meeting else invited_to(connection, request)
+    meeting = get_own_meeting(request) if "id" in request.path else None
+    if meeting and meeting.place:
+        places = Places(request.db, request.today)
+        places.add(meeting.commune, meeting.place)
+    else:
+        places = constituency(request.db, request)
+    sections = content.sections(request, places)
+    coming = [] if meeting else invited_to(request.db, request)
     title = capfirst(places.title)
     if request.query.get("format") == "pdf":
         facts = papers.facts(request.user.language, meeting, link=False) if meeting else []

@@ -12,7 +12,7 @@ from sqlalchemy import Connection
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.jobs import Job
 from office.members.mail import Letter, Mailing, letter_job, reminder_of, way_in
 from office.members.rules import reminder_due
@@ -45,7 +45,7 @@ def announce_void(connection: Connection, settings: Settings, decision: Decision
 
 def remind_members(connection: Connection, job: Job, days: Iterable[int]) -> None:
     """Send the reminders that are due, so many `days` before each open decision's deadline."""
-    now, works = localtime(job.now), Deadlines(connection).works
+    now, works = localtime(job.now), load_deadlines(connection).works
     running = queries.UNDECIDED & (decisions.c.deadline > job.now)
     for decision in queries.list_decisions(connection, running):
         last = mailing(decision).last_day(connection) or localtime(decision.sent_at or 0).date()

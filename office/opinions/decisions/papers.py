@@ -36,17 +36,16 @@ def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
 
     Return None if the user may not read it, or its result leads to no paper of this kind.
     """
-    with request.site.office.connect() as connection:
-        access = Access(connection, request)
-        decision = next(iter(access.readable(decisions.c.id == parse_id(key))), None)
-        if decision is None or decision.result is None:
-            return None
-        if decision.papers(decision.result).get(kind) != f"{kind}:{key}":
-            return None
-        ballots = queries.current_ballots(connection, decision)
-        may_edit = access.organizes(decision)
-        words = f"{decision.question}\n{decision.wording}"
-        bound = named_bodies(connection, words, request.today, [decision.body.name])
+    access = Access(request.db, request)
+    decision = next(iter(access.readable(decisions.c.id == parse_id(key))), None)
+    if decision is None or decision.result is None:
+        return None
+    if decision.papers(decision.result).get(kind) != f"{kind}:{key}":
+        return None
+    ballots = queries.current_ballots(request.db, decision)
+    may_edit = access.organizes(decision)
+    words = f"{decision.question}\n{decision.wording}"
+    bound = named_bodies(request.db, words, request.today, [decision.body.name])
     council = request.site.council()
     if kind == RESOLUTION_PAPER:
         type, title = RESOLUTION, _subject_of(decision)

@@ -54,8 +54,7 @@ def change_files(request: PageRequest) -> Response:
         return decision
 
     try:
-        with request.site.office.connect() as connection:
-            decision = get_draft(Access(connection, request))
+        decision = get_draft(Access(request.db, request))
         added, rejected = FILES.keep_uploads(request, decision.id)
         with change(request.site.office, request.acting_user, request.now) as tx:
             get_draft(Access(tx.connection, request))  # a colleague may have sent it meanwhile

@@ -44,18 +44,17 @@ LACKS_PAPER = (
 
 def today(request: PageRequest) -> list[Todo]:
     """Return the user's to-dos for decisions that lack their result or their paper."""
-    with request.site.office.connect() as connection:
-        access = Access(connection, request)
-        unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
-        ballots = queries.ballots_by_decision(connection, [decision.id for decision in unfinished])
-        last = [decision.subject for decision in unfinished if decision.subject]
-        query = _SUBMITTED.where(outgoing.c.subject.in_(last))
-        submitted = set(connection.scalars(query)) if last else set()
-        return [
-            todo
-            for pending in unfinished
-            for todo in _todos(access, pending, ballots[pending.id], submitted)
-        ]
+    access = Access(request.db, request)
+    unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
+    ballots = queries.ballots_by_decision(request.db, [decision.id for decision in unfinished])
+    last = [decision.subject for decision in unfinished if decision.subject]
+    query = _SUBMITTED.where(outgoing.c.subject.in_(last))
+    submitted = set(request.db.scalars(query)) if last else set()
+    return [
+        todo
+        for pending in unfinished
+        for todo in _todos(access, pending, ballots[pending.id], submitted)
+    ]
 
 
 def _todos(

@@ -47,15 +47,14 @@ def base_path(request: PageRequest) -> str:
 def index(request: PageRequest) -> Response:
     """List the votes and, for those who send them, the opinion forms, the latest deadline first."""
     polls = base_path(request) == OFFICE_PATH and may_see(request.site, request.user, NEW_POLL)
-    with request.site.office.connect() as connection:
-        access = Access(connection, request)
-        asked = inquiries(connection, request.today, limit=None) if polls else []
-        items: list[Decision | Inquiry] = [*access.readable(), *asked]
-        items.sort(key=lambda item: item.deadline, reverse=True)
-        sieve = Sieve(request, (_list_row(item, request.now) for item in items), TABS)
-        listed = sieve.items
-        answered = count_answers(connection, [item for item in listed if isinstance(item, Inquiry)])
-        organizes = bool(access.organized_bodies())
+    access = Access(request.db, request)
+    asked = inquiries(request.db, request.today, limit=None) if polls else []
+    items: list[Decision | Inquiry] = [*access.readable(), *asked]
+    items.sort(key=lambda item: item.deadline, reverse=True)
+    sieve = Sieve(request, (_list_row(item, request.now) for item in items), TABS)
+    listed = sieve.items
+    answered = count_answers(request.db, [item for item in listed if isinstance(item, Inquiry)])
+    organizes = bool(access.organized_bodies())
     values = {"listed": listed, "answered": answered, "organizes": organizes, "polls": polls}
     return render(request, "decisions/list.html", sieve=sieve, **_context(request), **values)
 
@@ -79,8 +78,7 @@ def edit(request: PageRequest) -> Response:
 
     if id := save_form(request, lambda connection: _form(Access(connection, request)), save):
         return request.redirect(f"{base_path(request)}/{id}")
-    with request.site.office.connect() as connection:
-        form = _form(Access(connection, request))
+    form = _form(Access(request.db, request))
     offers_matters = "id" not in request.path and _standing(form.bodies)
     matters = forms.usual_matters() if offers_matters else ()
     return render_form(request, form, "decisions/form.html", matters=matters, **_context(request))
@@ -110,28 +108,25 @@ def _standing(bodies: Mapping[str, Body]) -> str:
 def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show a decision with its ballots, its result and the steps that the user may take."""
     settings = request.site.auth.settings
-    with request.site.office.connect() as connection:
-        access = Access(connection, request)
-        decision = access.requested()
-        history = queries.ballot_history(connection, decision)
-        ballots = rules.counted_ballots(history)
-        silent = rules.silent_members(decision, ballots)
-        files = FILES.of(connection, [decision.id])
-        body = decision.body if decision.sent_at else access.body_of(decision)
-        papers = decision.papers(decision.result)
-        closed = decision.stage(request.now) is Stage.CLOSED
-        occasion, to = (
-            (mail.VOID, decision.roster) if decision.annulled_at else (mail.REQUEST, silent)
-        )
-        values: dict[str, Any] = {
-            "organizes": access.organizes(decision),
-            "is_member": access.is_member(decision),
-            "votes": access.votes(decision),
-            "enters_paper": access.enters_paper_ballots(decision),
-            "editions": last_editions(connection, papers.values()),
-            "delivery": mail.mailing(decision).delivery(connection, settings, occasion, to),
-            "asked_again": queries.is_asked_again(connection, decision),
-        }
+    access = Access(request.db, request)
+    decision = access.requested()
+    history = queries.ballot_history(request.db, decision)
+    ballots = rules.counted_ballots(history)
+    silent = rules.silent_members(decision, ballots)
+    files = FILES.of(request.db, [decision.id])
+    body = decision.body if decision.sent_at else access.body_of(decision)
+    papers = decision.papers(decision.result)
+    closed = decision.stage(request.now) is Stage.CLOSED
+    occasion, to = (mail.VOID, decision.roster) if decision.annulled_at else (mail.REQUEST, silent)
+    values: dict[str, Any] = {
+        "organizes": access.organizes(decision),
+        "is_member": access.is_member(decision),
+        "votes": access.votes(decision),
+        "enters_paper": access.enters_paper_ballots(decision),
+        "editions": last_editions(request.db, papers.values()),
+        "delivery": mail.mailing(decision).delivery(request.db, settings, occasion, to),
+        "asked_again": queries.is_asked_again(request.db, decision),
+    }
     resolution = values["editions"].get(papers.get(rules.RESOLUTION_PAPER))
     shows_more = resolution and resolution.notation and base_path(request) == OFFICE_PATH
     return render(
@@ -163,15 +158,13 @@ def draft_version(decision: Decision, body: Body, files: list[Any]) -> str:
 
 def download(request: PageRequest) -> Response:
     """Send one of a decision's attached files."""
-    with request.site.office.connect() as connection:
-        decision = Access(connection, request).requested()
+    decision = Access(request.db, request).requested()
     return FILES.send(request, [decision.id])
 
 
 def search_hits(request: PageRequest) -> Iterator[Hit]:
     """Yield the decisions that the user may read, for the office's search."""
-    with request.site.office.connect() as connection:
-        readable = Access(connection, request).readable()
+    readable = Access(request.db, request).readable()
     for decision in readable:
         stage, path = decision.stage(request.now), f"{OFFICE_PATH}/{decision.id}"
         void = (

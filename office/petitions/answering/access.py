@@ -74,8 +74,7 @@ def answerer(request: PageRequest) -> Answerer:
 
 def _by_link(request: PageRequest) -> Answerer:
     """Authenticate a link. It opens one body's petitions of one letter."""
-    with request.site.office.connect() as connection:
-        link = PetitionLink.from_row(LINKS.authenticate(request, connection))
+    link = PetitionLink.from_row(LINKS.authenticate(request, request.db))
     return Answerer(
         ask=request,
         by=link_holder(request, link),

@@ -94,8 +94,7 @@ def list_page(request: PageRequest) -> Response:
     visitor = answerer(request)
     context = list_context(request, WORKLIST, visitor.theirs, VIEWS)
     if visitor.link:
-        with request.site.office.connect() as connection:
-            context["number"] = letter_number(connection, visitor.link.paper)
+        context["number"] = letter_number(request.db, visitor.link.paper)
     return visitor.show("list.html", home=visitor.home, **context)
 
 
@@ -111,11 +110,10 @@ def _latest_answers(
 def download_workbook(request: PageRequest) -> Response:
     """Send a body's petitions and its answers as an Excel file."""
     visitor, t = answerer(request), partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        query = select(petitions).where(visitor.theirs).order_by(P.number).limit(MOST_EXPORTED)
-        rows = fetch_all(connection, Petition, query)
-        latest = _latest_answers(connection, rows, DRAFT)
-        merged = merged_into(connection, [petition.id for petition in rows])
+    query = select(petitions).where(visitor.theirs).order_by(P.number).limit(MOST_EXPORTED)
+    rows = fetch_all(request.db, Petition, query)
+    latest = _latest_answers(request.db, rows, DRAFT)
+    merged = merged_into(request.db, [petition.id for petition in rows])
     language = request.user.language
     cells = [_cells(language, row, merged[row.id], latest.get(row.id)) for row in rows]
     headings = [t(f"answering.column_{name}") for name in COLUMNS]
@@ -156,8 +154,7 @@ def hits(request: PageRequest) -> Iterator[Hit]:
     if not request.user.posts() or may(actor_of(request), READ, None):
         return
     theirs = select(petitions).where(sent_to(actor_of(request))).order_by(P.id.desc())
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, Petition, theirs.limit(MOST_FOUND))
+    rows = fetch_all(request.db, Petition, theirs.limit(MOST_FOUND))
     for petition in rows:
         yield Hit(
             petition.text,

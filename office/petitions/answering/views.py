@@ -13,7 +13,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NOT_FOUND, NotFound, UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import rule_on
 from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import Change, change
@@ -54,12 +54,11 @@ def _render_page(
 ) -> Response:
     """Render the petition's page, with a rejected form or a refusal if there is one."""
     today = localtime(visitor.ask.now).date()
-    with visitor.ask.site.office.connect() as connection:
-        petition = visitor.petition(connection)
-        given = operations.list_body_answers(connection, petition)
-        files = EVIDENCE.of(connection, (entry.id for entry in given))
-        values = _petition_context(connection, petition)
-        values["judged"] = rule_on(Deadlines(connection).rules, "petition_evaluation", today)
+    petition = visitor.petition(visitor.ask.db)
+    given = operations.list_body_answers(visitor.ask.db, petition)
+    files = EVIDENCE.of(visitor.ask.db, (entry.id for entry in given))
+    values = _petition_context(visitor.ask.db, petition)
+    values["judged"] = rule_on(load_deadlines(visitor.ask.db).rules, "petition_evaluation", today)
     start = operations.answer_to_edit(given, petition)
     form = form or _form(visitor, start)
     values |= {
@@ -89,9 +88,8 @@ def _petition_context(connection: Connection, petition: Petition) -> dict[str, A
 def save(request: PageRequest) -> Response:
     """Save the files and the draft, and send the answer if the visitor asked for that."""
     visitor = answerer(request)
-    with request.site.office.connect() as connection:
-        petition = visitor.petition(connection)
-        given = operations.list_body_answers(connection, petition)
+    petition = visitor.petition(request.db)
+    given = operations.list_body_answers(request.db, petition)
     if _is_resubmitted(visitor, petition, given):
         return request.redirect(_path_after_sending(visitor, petition))
     try:
@@ -171,15 +169,13 @@ def _is_unchanged(tx: Change, petition: Petition, draft: int, form: AnswerForm) 
 def download_file(request: PageRequest) -> Response:
     """Send a file that is attached to one of the body's answers."""
     visitor = answerer(request)
-    with request.site.office.connect() as connection:
-        given = operations.list_body_answers(connection, visitor.petition(connection))
+    given = operations.list_body_answers(request.db, visitor.petition(request.db))
     return EVIDENCE.send(request, (answer.id for answer in given))
 
 
 def download_enclosure(request: PageRequest) -> Response:
     """Send a file of the petition that the office has chosen for the body."""
-    with request.site.office.connect() as connection:
-        enclosed = enclosures.list_enclosed(connection, answerer(request).petition(connection))
+    enclosed = enclosures.list_enclosed(request.db, answerer(request).petition(request.db))
     wanted = parse_id(request.path["file"])
     file = or_404(next((file for file in enclosed if file.id == wanted), None))
     return send_outbound(request, file.file, file.name)
@@ -187,8 +183,7 @@ def download_enclosure(request: PageRequest) -> Response:
 
 def download_letter(request: PageRequest) -> Response:
     """Hand out the issued letter that brought the petition."""
-    with request.site.office.connect() as connection:
-        paper = store.find_transfer_paper(connection, answerer(request).petition(connection))
+    paper = store.find_transfer_paper(request.db, answerer(request).petition(request.db))
     if not (paper and paper.pdf):
         raise NotFound
     return send_outbound(request, paper.pdf, f"{paper.notation}.pdf")
@@ -208,8 +203,7 @@ def decline(request: PageRequest) -> Response:
         if refused.reason in GONE:  # as when the form came twice
             return request.redirect(visitor.home)
         error = refused
-    with request.site.office.connect() as connection:
-        petition = visitor.petition(connection)
+    petition = visitor.petition(request.db)
     return visitor.show("decline.html", row=petition, refusal=error)
 
 

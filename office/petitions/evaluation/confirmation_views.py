@@ -58,8 +58,7 @@ def list_page(request: PageRequest) -> Response:
         petitions, petitions.c.id == visible.c.origin
     )
     query = query.order_by(visible.c.word != Confirmation.ASKED, visible.c.origin.desc())
-    with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query)
+    rows, paginator = paginate(request.db, request, query)
     return render(request, "evaluation/asked.html", rows=rows, paginator=paginator)
 
 
@@ -68,10 +67,9 @@ def page(
 ) -> Response:
     """Show a petition's answer and what each place has said about it."""
     actor, action = actor_of(request), request.query.get("done", "")
-    with request.site.office.connect() as connection:
-        petition, places = _get_petition(connection, request)
-        accepted = operations.answers_to(connection, petition.id)[:1] if petition.result else ()
-        done = undoable_changes(connection, action, actor.person)
+    petition, places = _get_petition(request.db, request)
+    accepted = operations.answers_to(request.db, petition.id)[:1] if petition.result else ()
+    done = undoable_changes(request.db, action, actor.person)
     values = {
         "petition": petition,
         "places": places,

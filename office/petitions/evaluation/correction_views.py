@@ -38,9 +38,8 @@ NAMES = [column.name for column in COLUMNS]
 
 def page(request: PageRequest) -> Response:
     """Show the form with the answer's history, and with its errors if it was submitted."""
-    with request.site.office.connect() as connection:
-        petition, answer = _get_answer(connection, request)
-        story = format_history(connection, request, answers, answer.id, COLUMNS)
+    petition, answer = _get_answer(request.db, request)
+    story = format_history(request, answers, answer.id, COLUMNS)
     form = _form(request, answer)
     if request.form:
         _is_accepted(request, form)

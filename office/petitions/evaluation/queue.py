@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Connection, Select, func, select
 
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import Actor
 from office.petitions.evaluation.permissions import judged_by
@@ -64,7 +64,7 @@ def _earliest(actor: Actor, today: date) -> Select[Any, Any]:
 def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, date | None]:
     """Return the earliest deadline for each reason that has one."""
     answered, promised = connection.execute(_earliest(actor, today)).one()
-    due = Deadlines(connection).due("petition_evaluation", answered).day if answered else None
+    due = load_deadlines(connection).due("petition_evaluation", answered).day if answered else None
     return {"new": due, "come": promised}
 
 

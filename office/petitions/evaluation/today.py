@@ -34,21 +34,19 @@ def count_to_confirm(request: PageRequest) -> int:
     query = select(func.count(voices.c.petition.distinct())).select_from(
         confirmation_views.VOICES_WITH_PETITION
     )
-    with request.site.office.connect() as connection:
-        conditions = (
-            confirmation_views.OPEN,
-            confirmation_views.STILL_EVALUATED,
-            represented_by(actor),
-        )
-        return connection.scalar(query.where(*conditions)) or 0
+    conditions = (
+        confirmation_views.OPEN,
+        confirmation_views.STILL_EVALUATED,
+        represented_by(actor),
+    )
+    return request.db.scalar(query.where(*conditions)) or 0
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the to-dos for answers to evaluate and for results to confirm."""
     t = partial(text, request.user.language)
     if counts := {reason: count for reason, count in _count_waiting(request).items() if count}:
-        with request.site.office.connect() as connection:
-            deadlines = queue.deadlines(connection, actor_of(request), request.today)
+        deadlines = queue.deadlines(request.db, actor_of(request), request.today)
         for reason, count in counts.items():
             yield Todo(
                 title=t(f"evaluation.todo_{reason}", count=count),
@@ -66,5 +64,4 @@ def _count_waiting(request: PageRequest) -> dict[str, int]:
     actor = actor_of(request)
     if not EVALUATE.allowed & {*actor.roles, *(post.role for post in actor.posts)}:
         return {}
-    with request.site.office.connect() as connection:
-        return queue.counts(connection, actor, localtime(request.now).date())
+    return queue.counts(request.db, actor, localtime(request.now).date())

@@ -5,8 +5,6 @@ revision is one row's values before and after a logged change. A return sends an
 agency that gave it.
 """
 
-from sqlalchemy import Connection
-
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import undoable_changes
@@ -22,14 +20,14 @@ from office.petitions.rules import HAS_ANSWER, State
 from office.petitions.tables import petitions
 
 
-def just_done(connection: Connection, request: PageRequest) -> Values | None:
+def just_done(request: PageRequest) -> Values | None:
     """Return the petition's values after the action in `?done=`, if that can be undone."""
     for change_id in undoable_changes(
-        connection, request.query.get("done", ""), request.session.person
+        request.db, request.query.get("done", ""), request.session.person
     ):
         steps = [
             revision.after
-            for revision in revisions(connection, change_id)
+            for revision in revisions(request.db, change_id)
             if revision.table == petitions.name
         ]
         return steps[-1] if steps else None

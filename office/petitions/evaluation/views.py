@@ -13,7 +13,7 @@ from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import Deadlines, describe_deadline, load_deadlines
 from office.kit.acts import run_idempotent, submission_key
 from office.kit.changes import Change, version
 from office.kit.files.content import send_file
@@ -41,9 +41,8 @@ def next_page(request: PageRequest, error: UserError | None = None) -> Response:
     today = localtime(request.now).date()
     waiting = queue.waiting(actor_of(request), today)
     waiting &= queue.reasons(today).get(request.query.get("only", ""), waiting)
-    with request.site.office.connect() as connection:
-        petition = queue.following(connection, waiting, parse_id(request.query.get("after", "")))
-        done = just_done(connection, request)
+    petition = queue.following(request.db, waiting, parse_id(request.query.get("after", "")))
+    done = just_done(request)
     if petition and not error:
         carried = f"?done={request.query['done']}" if done else ""
         return request.redirect(f"{store.PATH}/{petition}/evaluate{carried}")
@@ -65,18 +64,17 @@ def page(
 ) -> Response:
     """Show a petition's answer with the evaluator's form."""
     today, actor = localtime(request.now).date(), actor_of(request)
-    with request.site.office.connect() as connection:
-        petition = _get_petition(connection, request)
-        given = operations.answers_to(connection, petition.id)
-        values: dict[str, object] = {
-            "places": places_of(connection, petition, today),
-            "evidence": evidence_of(connection, (entry.id for entry in given[:1])),
-            "position": queue.position(connection, queue.waiting(actor, today), petition.id),
-            "pile": queue.counts(connection, actor, today),
-            "version": version(connection, petitions, petition.id),
-            "done": just_done(connection, request),
-            **_describe_deadlines(Deadlines(connection), petition, today, request.user.language),
-        }
+    petition = _get_petition(request.db, request)
+    given = operations.answers_to(request.db, petition.id)
+    values: dict[str, object] = {
+        "places": places_of(request.db, petition, today),
+        "evidence": evidence_of(request.db, (entry.id for entry in given[:1])),
+        "position": queue.position(request.db, queue.waiting(actor, today), petition.id),
+        "pile": queue.counts(request.db, actor, today),
+        "version": version(request.db, petitions, petition.id),
+        "done": just_done(request),
+        **_describe_deadlines(load_deadlines(request.db), petition, today, request.user.language),
+    }
     form = form or EvaluationForm(
         request.user.language, {}, today, given[0].claim_due if given else None
     )
@@ -94,9 +92,8 @@ def page(
 
 def download_evidence(request: PageRequest) -> Response:
     """Send a file that is attached to one of the petition's answers."""
-    with request.site.office.connect() as connection:
-        given = operations.answers_to(connection, _get_petition(connection, request).id)
-        files = evidence_of(connection, (entry.id for entry in given))
+    given = operations.answers_to(request.db, _get_petition(request.db, request).id)
+    files = evidence_of(request.db, (entry.id for entry in given))
     if attachment := next(
         (file for file in files if file.id == parse_id(request.path["file"])), None
     ):

@@ -17,8 +17,7 @@ from office.petitions.usual_fields import is_untouched, store_usual_fields
 
 def _stored_first(handler: Handler, request: PageRequest) -> Response:
     """Store the built-in fields if the list was never opened, then call the handler."""
-    with request.site.office.connect() as connection:
-        first = is_untouched(connection)
+    first = is_untouched(request.db)
     if first:
         with change(request.site.office, ActingUser(HUB_ACTOR, ""), request.now) as tx:
             store_usual_fields(tx)

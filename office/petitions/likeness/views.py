@@ -34,12 +34,11 @@ MANY = 100  # where today's page stops counting
 
 def queue_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the most similar undecided pair, after those that the user has skipped."""
-    with request.site.office.connect() as connection:
-        total, new = count_open(connection), count_new(connection)
-        at = parse_id(request.query.get("skip", "")) % (total or 1)
-        ordered = OPEN_PAIRS.order_by(pairs.c.score.desc(), pairs.c.id)
-        first = connection.execute(ordered.offset(at).limit(1)).first()
-        pair = first and compare_petitions(connection, *first)
+    total, new = count_open(request.db), count_new(request.db)
+    at = parse_id(request.query.get("skip", "")) % (total or 1)
+    ordered = OPEN_PAIRS.order_by(pairs.c.score.desc(), pairs.c.id)
+    first = request.db.execute(ordered.offset(at).limit(1)).first()
+    pair = first and compare_petitions(request.db, *first)
     place = {"at": at, "total": total, "new": new, "action": f"{PILE}?skip={at}"}
     return _render_page(request, "likeness/pair.html", error, pair=pair, keeps=True, **place)
 
@@ -58,8 +57,7 @@ def compare(request: PageRequest, error: UserError | None = None) -> Response:
     first, other = parse_id(request.path["id"]), parse_id(request.path["other"])
     if first == other:
         raise UserError("likeness.itself")
-    with request.site.office.connect() as connection:
-        pair = compare_petitions(connection, first, other)
+    pair = compare_petitions(request.db, first, other)
     for row in (pair.one, pair.other):
         require(actor_of(request), READ, row)
     context = {
@@ -72,8 +70,7 @@ def compare(request: PageRequest, error: UserError | None = None) -> Response:
 
 def judge_pair(request: PageRequest) -> Response:
     """Save the decision on the pair that the URL names."""
-    with request.site.office.connect() as connection:
-        store.get_petition(connection, request, KEEP)
+    store.get_petition(request.db, request, KEEP)
     try:
         return request.redirect(f"{request.user.path}?{_judge(request)}")
     except UserError as error:
@@ -94,10 +91,9 @@ def _judge(request: PageRequest) -> str:
 
 def split_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the form for splitting a petition, with its sentences as the proposed parts."""
-    with request.site.office.connect() as connection:
-        row = store.get_petition(connection, request, KEEP)
-        family = lineage.family(connection, row.id)
-        rejoins = lineage.may_rejoin(connection, family.parts)
+    row = store.get_petition(request.db, request, KEEP)
+    family = lineage.family(request.db, row.id)
+    rejoins = lineage.may_rejoin(request.db, family.parts)
     texts = request.form_lists.get("part") or proposed_parts(row.text)
     more = "more" in request.form or not request.form
     texts = [*texts, *[""] * (more or len(texts) < 2)][:MOST_PARTS]
@@ -152,8 +148,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do if similar pairs wait for a decision."""
     if not request.user.may(KEEP.allowed):
         return
-    with request.site.office.connect() as connection:
-        count = count_open(connection, MANY)
+    count = count_open(request.db, MANY)
     if count:
         language, shown = request.user.language, f"{MANY - 1}+" if count == MANY else count
         title = text(language, "likeness.todo", count=shown)

@@ -33,8 +33,7 @@ def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
     """Return an invitation's draft, with the day, hour and venue as fields."""
     if (draft := papers.load_invitation(request, key)) is None:
         return None
-    with request.site.office.connect() as connection:
-        meeting = store.read(connection, parse_id(key))
+    meeting = store.read(request.db, parse_id(key))
 
     def reword(values: Mapping[str, str]) -> PaperDraft:
         """Return the draft as it would read with the requested values."""

@@ -24,14 +24,13 @@ PATH = f"{petition_records.PATH}/new"
 
 def index(request: PageRequest) -> Response:
     """Show an empty form, and above it the petition that was just taken."""
-    with request.site.office.connect() as connection:
-        done = get_action_summary(connection, request, petitions)
-        taken = select(petitions).filter_by(id=parse_id(request.query.get("made", "")))
-        petition = fetch_first(connection, Petition, taken) if done else None
-        similar = suggest_for(connection, request.site.auth.settings, petition) if petition else []
-        round = petition.round if petition else store.usual_round(connection, request)
-        initial = None if request.form else {"day": request.today, "round": round}
-        form = CounterForm(connection, request, initial)
+    done = get_action_summary(request.db, request, petitions)
+    taken = select(petitions).filter_by(id=parse_id(request.query.get("made", "")))
+    petition = fetch_first(request.db, Petition, taken) if done else None
+    similar = suggest_for(request.db, request.site.auth.settings, petition) if petition else []
+    round = petition.round if petition else store.usual_round(request.db, request)
+    initial = None if request.form else {"day": request.today, "round": round}
+    form = CounterForm(request.db, request, initial)
     if request.form:
         form.accepted()  # collects the errors
     values: dict[str, Any] = {

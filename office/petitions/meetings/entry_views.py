@@ -39,16 +39,13 @@ _REVISION = re.compile(r"[0-9]{1,15}")
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the typing page. With `?kept`, show the copy that a laptop stores, without petitions."""
-    with request.site.office.connect() as connection:
-        meeting, kept = store.get_meeting(connection, request), "kept" in request.query
-        typed_lines = (
-            []
-            if kept
-            else _describe_lines(
-                connection, request, meeting, lines.list_raised_at(connection, meeting.id)
-            )
-        )
-        choices = _choices(connection, meeting)
+    meeting, kept = store.get_meeting(request.db, request), "kept" in request.query
+    typed_lines = (
+        []
+        if kept
+        else _describe_lines(request, meeting, lines.list_raised_at(request.db, meeting.id))
+    )
+    choices = _choices(request.db, meeting)
     editing = next(
         (entry for entry in typed_lines if entry["key"] == request.query.get("edit")), None
     )
@@ -75,11 +72,8 @@ def save_without_script(request: PageRequest) -> Response:
 @json_errors
 def list_lines(request: PageRequest) -> Response:
     """Return the lines, and the token of this sign-in: the page may be older than it."""
-    with request.site.office.connect() as connection:
-        meeting = store.get_meeting(connection, request)
-        typed_lines = _describe_lines(
-            connection, request, meeting, lines.list_raised_at(connection, meeting.id)
-        )
+    meeting = store.get_meeting(request.db, request)
+    typed_lines = _describe_lines(request, meeting, lines.list_raised_at(request.db, meeting.id))
     return json_response({"lines": typed_lines, "token": csrf_token(request.site, request.user)})
 
 
@@ -88,15 +82,14 @@ def save(request: PageRequest) -> Response:
     """Save a line, and return it as JSON with a likely duplicate if there is one."""
     line = _parse_line(request)
     meeting, trouble = _save(request, line)
-    with request.site.office.connect() as connection:
-        rows = [
-            petition
-            for petition in lines.list_raised_at(connection, meeting.id)
-            if lines.key_of(petition) == line.key
-        ]
-        shown = next(iter(_describe_lines(connection, request, meeting, rows)), None)
-        if shown and not shown["joined"]:
-            shown["twin"] = twin_of(connection, request, line.text, meeting, shown["id"])
+    rows = [
+        petition
+        for petition in lines.list_raised_at(request.db, meeting.id)
+        if lines.key_of(petition) == line.key
+    ]
+    shown = next(iter(_describe_lines(request, meeting, rows)), None)
+    if shown and not shown["joined"]:
+        shown["twin"] = twin_of(request, line.text, meeting, shown["id"])
     return json_response(
         {"line": shown, "note": trouble and error_message(request.user.language, trouble)}
     )
@@ -112,10 +105,9 @@ def hint(request: PageRequest) -> Response:
         request.form.get("text", "")[: lines.LONGEST],
         parse_id(request.form.get("without", "")),
     )
-    with request.site.office.connect() as connection:
-        meeting = store.get_meeting(connection, request)
-        guess = Hints(connection, meeting).guess(raw_value, without)
-        twin = twin_of(connection, request, raw_value, meeting, without)
+    meeting = store.get_meeting(request.db, request)
+    guess = Hints(request.db, meeting).guess(raw_value, without)
+    twin = twin_of(request, raw_value, meeting, without)
     return json_response({"guess": guess, "twin": twin})
 
 
@@ -165,11 +157,11 @@ def _merge(request: PageRequest, meeting: VoterMeeting, line: lines.TypedLine) -
 
 
 def _describe_lines(
-    connection: Connection, request: PageRequest, meeting: VoterMeeting, rows: list[Petition]
+    request: PageRequest, meeting: VoterMeeting, rows: list[Petition]
 ) -> list[dict[str, Any]]:
     """Describe petitions as lines for the page's script. The last few get a guess."""
-    hints, keys = Hints(connection, meeting), [lines.key_of(petition) for petition in rows]
-    revisions = lines.revisions(connection, meeting.id, keys)
+    hints, keys = Hints(request.db, meeting), [lines.key_of(petition) for petition in rows]
+    revisions = lines.revisions(request.db, meeting.id, keys)
     guesses = {petition.id: hints.guess(petition.text, petition.id) for petition in rows[-GUESSED:]}
     return [
         {name: getattr(petition, name) for name in ("id", "code", "text", "body", "field")}

@@ -54,12 +54,12 @@ class Hints:
 
 
 def twin_of(
-    connection: Connection, request: PageRequest, text: str, meeting: VoterMeeting, without: int = 0
+    request: PageRequest, text: str, meeting: VoterMeeting, without: int = 0
 ) -> Twin | None:
     """Return the petition that a text from this meeting likely duplicates, if there is one."""
     settings, language = request.site.auth.settings, request.user.language
     suggestions = suggest(
-        connection, settings, text, meeting.commune, meeting.place, without=[without]
+        request.db, settings, text, meeting.commune, meeting.place, without=[without]
     )
     if not (found := next((suggestion for suggestion in suggestions if suggestion.likely), None)):
         return None

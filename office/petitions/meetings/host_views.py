@@ -88,8 +88,7 @@ def _host(directory: Directory, meeting: VoterMeeting) -> int | None:
 
 def index(request: PageRequest) -> Response:
     """Show a commune's officials the meetings that they are to host."""
-    with request.site.office.connect() as connection:
-        rows, done = hosted(connection, request), get_action_summary(connection, request, meetings)
+    rows, done = hosted(request.db, request), get_action_summary(request.db, request, meetings)
     return render(
         request, "meetings/hosting.html", found=rows, done=done, **template_helpers(request)
     )

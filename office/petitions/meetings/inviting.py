@@ -67,19 +67,17 @@ class InvitationStatus(Struct, frozen=True):
     named_leavers: list[str]  # former delegates whose names are typed in the meeting's form
 
 
-def status(
-    connection: Connection, request: PageRequest, meeting: MeetingWithGroup
-) -> InvitationStatus:
+def status(request: PageRequest, meeting: MeetingWithGroup) -> InvitationStatus:
     """Return who would be invited now, and the state of the last invitation."""
     roster, last = (
-        delegates_of(connection, request.site, meeting),
-        _last_invitation(connection, meeting.id),
+        delegates_of(request.db, request.site, meeting),
+        _last_invitation(request.db, meeting.id),
     )
-    named = _named_leavers(connection, meeting)
+    named = _named_leavers(request.db, meeting)
     if last is None:
         return InvitationStatus(roster, None, outdated=False, named_leavers=named)
     mailing, settings = Mailing(LETTERS, meeting.id), request.site.auth.settings
-    delivery = mailing.delivery(connection, settings, str(last.edition), last.roster)
+    delivery = mailing.delivery(request.db, settings, str(last.edition), last.roster)
     return InvitationStatus(roster, delivery, last.facts != _fingerprint(meeting, roster), named)
 
 
@@ -201,12 +199,12 @@ def is_invited(connection: Connection, meeting: int, person: str) -> bool:
     return sent is not None and any(delegate.id == person for delegate in sent.roster)
 
 
-def get_own_meeting(connection: Connection, request: PageRequest) -> MeetingWithGroup:
+def get_own_meeting(request: PageRequest) -> MeetingWithGroup:
     """Return the meeting that the URL names, or raise NotFound if the user is not invited."""
     meeting = parse_id(request.path["id"])
-    if not is_invited(connection, meeting, request.session.person):
+    if not is_invited(request.db, meeting, request.session.person):
         raise NotFound
-    return store.read(connection, meeting)
+    return store.read(request.db, meeting)
 
 
 def _compose(job: Job, letter: QueuedLetter, language: str) -> Letter | None:

@@ -64,17 +64,14 @@ def as_download(
         request.path["file"],
     )
     kind, _, ending = name.partition(".")
-    with request.site.office.connect() as connection:
-        if name == CALENDAR:
-            return download(
-                request, calendar(connection, settings, sender, meeting, request.now), name
-            )
-        if kind not in kinds or ending not in MAKERS:
-            raise NotFound
-        if kind == INVITATION:
-            paper = invitation(connection, sender, meeting, request.now)
-        else:
-            paper = minutes(connection, settings.language, sender, meeting, request.now)
+    if name == CALENDAR:
+        return download(request, calendar(request.db, settings, sender, meeting, request.now), name)
+    if kind not in kinds or ending not in MAKERS:
+        raise NotFound
+    if kind == INVITATION:
+        paper = invitation(request.db, sender, meeting, request.now)
+    else:
+        paper = minutes(request.db, settings.language, sender, meeting, request.now)
     return download(
         request, make_file(MAKERS[ending], paper), f"{kind}-{meeting.day:%d-%m-%Y}.{ending}"
     )
@@ -109,8 +106,7 @@ def calendar(
 
 def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of a meeting's invitation, or None if the user may not read it."""
-    with request.site.office.connect() as connection:
-        rows = store.list_meetings(connection, meetings.c.id == parse_id(key))
+    rows = store.list_meetings(request.db, meetings.c.id == parse_id(key))
     actor = actor_of(request)
     if not (rows and key == str(rows[0].id) and may(actor, READ, rows[0])):
         return None

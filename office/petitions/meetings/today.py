@@ -8,11 +8,9 @@ from collections.abc import Iterator
 from datetime import time, timedelta
 from functools import partial
 
-from sqlalchemy import Connection
-
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
 from office.kit.roles import DELEGATES
@@ -29,41 +27,38 @@ AHEAD, BEHIND = timedelta(days=7), timedelta(days=90)
 def today(request: PageRequest) -> list[Todo]:
     """Return the user's to-dos as a clerk, as an invited delegate and as a host."""
     todos, soon = list[Todo](), request.today + AHEAD
-    with request.site.office.connect() as connection:
-        if may(actor_of(request), KEEP, {}):
-            todos += _for_office(connection, request)
-        if request.user.roles & DELEGATES:
-            invited = (
-                meeting
-                for meeting in inviting.invited_to(connection, request)
-                if meeting.state in OPEN
-            )
-            todos += (
-                _appointment(request, meeting, f"{OWN}/{meeting.id}", "meetings.prepare")
-                for meeting in invited
-                if meeting.day <= soon
-            )
-        rows = (
-            meeting
-            for meeting in host_views.hosted(connection, request)
-            if meeting.state == Stage.PLANNED
+    if may(actor_of(request), KEEP, {}):
+        todos += _for_office(request)
+    if request.user.roles & DELEGATES:
+        invited = (
+            meeting for meeting in inviting.invited_to(request.db, request) if meeting.state in OPEN
         )
-        todos += (_appointment(request, meeting, HOSTING, "meetings.confirm") for meeting in rows)
+        todos += (
+            _appointment(request, meeting, f"{OWN}/{meeting.id}", "meetings.prepare")
+            for meeting in invited
+            if meeting.day <= soon
+        )
+    rows = (
+        meeting
+        for meeting in host_views.hosted(request.db, request)
+        if meeting.state == Stage.PLANNED
+    )
+    todos += (_appointment(request, meeting, HOSTING, "meetings.confirm") for meeting in rows)
     return todos
 
 
-def _for_office(connection: Connection, request: PageRequest) -> Iterator[Todo]:
+def _for_office(request: PageRequest) -> Iterator[Todo]:
     """Yield the to-dos for today's meetings, and for untyped, declined and unconfirmed ones."""
     t, day = partial(text, request.user.language), request.today
     near = meetings.c.day.between(day - BEHIND, day + AHEAD)
-    rows = store.list_meetings(connection, near, meetings.c.state.in_(OPEN))
+    rows = store.list_meetings(request.db, near, meetings.c.state.in_(OPEN))
     action = t("meetings.see_calendar")
     for meeting in rows:
         if meeting.day == day:
             yield _appointment(request, meeting, f"{TYPING}/{meeting.id}", "meetings.open_typing")
     if untyped := [entry.day for entry in rows if entry.day < day]:
         title = t("meetings.todo_untyped", count=len(untyped))
-        summary = Deadlines(connection).due("petition_summary", min(untyped))
+        summary = load_deadlines(request.db).due("petition_summary", min(untyped))
         due = None if for_delegation() else summary.day
         yield Todo(title=title, path=f"{PATH}?view=untyped", act=action, due=due)
     for meeting in rows:

@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.changes import Change
 from office.kit.council.workspace import for_delegation
@@ -27,10 +27,9 @@ def form(request: PageRequest) -> Response:
     """Plan a meeting, or change the one in the address."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
-    with request.site.office.connect() as connection:
-        meeting, meeting_form = _build_form(connection, request)
-        if request.form:
-            meeting_form.accepted()  # collects the errors
+    meeting, meeting_form = _build_form(request.db, request)
+    if request.form:
+        meeting_form.accepted()  # collects the errors
     return render(request, "meetings/form.html", form=meeting_form, row=meeting)
 
 
@@ -70,20 +69,19 @@ def _save(tx: Change, request: PageRequest) -> int | None:
 
 def meeting_page(request: PageRequest) -> Response:
     """Show a meeting with its petitions, its invitation and its deadline."""
-    with request.site.office.connect() as connection:
-        meeting = store.get_meeting(connection, request)
-        draft, council = papers.invitation_draft(meeting), request.site.council()
-        values: dict[str, Any] = {
-            "said": lines.list_raised_at(connection, meeting.id),
-            "done": get_action_summary(connection, request, meetings),
-            "invited": inviting.status(connection, request, meeting),
-            "paper": paper_in_force(connection, papers.subject_of(meeting.id), draft, council),
-            "keeps": may(actor_of(request), KEEP, meeting),
-        }
-        owed = meeting.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
-        values["dues"] = (
-            [Deadlines(connection).due("petition_summary", meeting.day)] if owed else []
-        )
+    meeting = store.get_meeting(request.db, request)
+    draft, council = papers.invitation_draft(meeting), request.site.council()
+    values: dict[str, Any] = {
+        "said": lines.list_raised_at(request.db, meeting.id),
+        "done": get_action_summary(request.db, request, meetings),
+        "invited": inviting.status(request, meeting),
+        "paper": paper_in_force(request.db, papers.subject_of(meeting.id), draft, council),
+        "keeps": may(actor_of(request), KEEP, meeting),
+    }
+    owed = meeting.state not in (Stage.CANCELLED, Stage.DECLINED) and not for_delegation()
+    values["dues"] = (
+        [load_deadlines(request.db).due("petition_summary", meeting.day)] if owed else []
+    )
     today = request.today
     return render(
         request,
@@ -121,8 +119,7 @@ def _undo(request: PageRequest) -> Response:
     """Undo an action and go back to the meeting, or to the calendar if it no longer exists."""
     store.undo(request, host_views.undo_and_tell)
     try:
-        with request.site.office.connect() as connection:
-            meeting = store.get_meeting(connection, request)
+        meeting = store.get_meeting(request.db, request)
     except UserError:  # it was its planning that was taken back
         return request.redirect(PATH)
     return request.redirect(f"{PATH}/{meeting.id}?done={submission_key(request)}")
@@ -130,13 +127,11 @@ def _undo(request: PageRequest) -> Response:
 
 def as_file(request: PageRequest) -> Response:
     """Send a meeting's invitation, minutes or calendar file."""
-    with request.site.office.connect() as connection:
-        meeting = store.get_meeting(connection, request)
+    meeting = store.get_meeting(request.db, request)
     return papers.as_download(request, meeting)
 
 
 def my_invitation(request: PageRequest) -> Response:
     """Send an invited delegate the invitation or the calendar file."""
-    with request.site.office.connect() as connection:
-        meeting = inviting.get_own_meeting(connection, request)
+    meeting = inviting.get_own_meeting(request)
     return papers.as_download(request, meeting, (papers.INVITATION,))

@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
@@ -44,8 +44,7 @@ def index(request: PageRequest) -> Response:
     """Show the calendar of a week, or one of the lists of its round."""
     today = request.today
     days, view = week_of(_asked_day(request, today)), request.query.get("view", "")
-    with request.site.office.connect() as connection:
-        result = _read(connection, request, days)
+    result = _read(request, days)
     week = result["week"]
     standing = [entry for entry in week if entry.state != Stage.CANCELLED]
     looks = [look_of(entry.state, entry.day, today) for entry in week]
@@ -88,23 +87,23 @@ def _asked_day(request: PageRequest, today: date) -> date:
     return today
 
 
-def _read(connection: Connection, request: PageRequest, days: list[date]) -> dict[str, Any]:
+def _read(request: PageRequest, days: list[date]) -> dict[str, Any]:
     """Load the meetings of the week and of its round, and what is still missing."""
-    today, places = request.today, gazetteer(connection)
-    week = store.list_meetings(connection, meetings.c.day.between(days[0], days[-1]))
+    today, places = request.today, gazetteer(request.db)
+    week = store.list_meetings(request.db, meetings.c.day.between(days[0], days[-1]))
     latest = select(meetings.c.round).where(meetings.c.day <= days[-1], in_workspace(meetings))
-    round = connection.scalar(latest.order_by(meetings.c.day.desc()).limit(1))
-    round = round or store.usual_round(connection, request)
-    of_round = store.list_meetings(connection, meetings.c.round == round)
+    round = request.db.scalar(latest.order_by(meetings.c.day.desc()).limit(1))
+    round = round or store.usual_round(request.db, request)
+    of_round = store.list_meetings(request.db, meetings.c.round == round)
     return {
         "week": week,
         "round": round,
         "whole": of_round,
         "missing": _without_meeting(places, of_round, days[-1]),
         "untyped": store.list_meetings(
-            connection, meetings.c.state.in_(OPEN), meetings.c.day < today
+            request.db, meetings.c.state.in_(OPEN), meetings.c.day < today
         ),
-        "groups": store.groups(connection, request),
+        "groups": store.groups(request.db, request),
         "communes": places.by_id,
     }
 

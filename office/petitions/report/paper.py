@@ -48,12 +48,11 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     if not may(actor_of(request), READ_PAPERS, {}):
         return None
     subject, fingerprint = f"{REPORT_PAPER}:{key}", key.partition(":")[0]
-    with request.site.office.connect() as connection:
-        reports, rounds = Reports(connection, fingerprint), rounds_by_fingerprint(connection)
-        was_submitted = any(edition.subject == subject for edition in reports.editions)
-        if not (was_submitted or (fingerprint in rounds and subject == reports.next_subject)):
-            return None
-        draft = word_report(connection, request, rounds.get(fingerprint), reports.before(subject))
+    reports, rounds = Reports(request.db, fingerprint), rounds_by_fingerprint(request.db)
+    was_submitted = any(edition.subject == subject for edition in reports.editions)
+    if not (was_submitted or (fingerprint in rounds and subject == reports.next_subject)):
+        return None
+    draft = word_report(request, rounds.get(fingerprint), reports.before(subject))
     if fingerprint not in rounds:  # its petitions have all gone to other rounds
         return replace(draft, facts=(), annexes=(), lacks="report.no_such_round")
     if reports.under_way:
@@ -63,12 +62,10 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     return draft
 
 
-def word_report(
-    connection: Connection, request: PageRequest, round: str | None, previous: Edition | None
-) -> PaperDraft:
+def word_report(request: PageRequest, round: str | None, previous: Edition | None) -> PaperDraft:
     """Return a report with today's figures, and what people wrote of the `previous` one."""
-    figures = Figures(connection, round, request.today, OFFICIAL)
-    words, recipients = _proposed(connection, round, previous)
+    figures = Figures(request.db, round, request.today, OFFICIAL)
+    words, recipients = _proposed(request.db, round, previous)
     return PaperDraft(
         type="report",
         title=say("report.paper_title") + (f" ({round})" if round else ""),

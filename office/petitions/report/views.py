@@ -7,7 +7,6 @@ meetings with voters before or after one session.
 from functools import partial
 
 from msgspec.structs import replace
-from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -35,13 +34,13 @@ from office.petitions.report.editions import (
 from office.petitions.report.figures import DIMENSIONS, Figures
 
 
-def get_round(connection: Connection, request: PageRequest) -> str | None:
+def get_round(request: PageRequest) -> str | None:
     """Return the round of the address, or else the usual one; None stands for all."""
     if not (raw_value := request.query.get("round")):
-        return figures.usual_round(connection)
+        return figures.usual_round(request.db)
     if raw_value == EVERY_ROUND:
         return None
-    if (round := "" if raw_value == NONE else raw_value) not in figures.rounds(connection):
+    if (round := "" if raw_value == NONE else raw_value) not in figures.rounds(request.db):
         raise UserError("report.no_such_round")
     return round
 
@@ -55,12 +54,11 @@ def page(request: PageRequest) -> Response:
     """Show a round's figures, broken down by the dimension in `?by=`."""
     language, by = request.user.language, request.query.get("by", "")
     by = by if by in DIMENSIONS else DIMENSIONS[0]
-    with request.site.office.connect() as connection:
-        round = get_round(connection, request)
-        counted = Figures(connection, round, localtime(request.now).date(), language)
-        lines, reports = counted.by(by), Reports(connection, fingerprint_of_round(round))
-        values: dict[str, object] = {"summary": counted.summary()}
-        values["rounds"] = [*figures.rounds(connection), None]
+    round = get_round(request)
+    counted = Figures(request.db, round, localtime(request.now).date(), language)
+    lines, reports = counted.by(by), Reports(request.db, fingerprint_of_round(round))
+    values: dict[str, object] = {"summary": counted.summary()}
+    values["rounds"] = [*figures.rounds(request.db), None]
     values |= {"by": by, "lines": lines, "whole": figures.sum_of(lines, language), "round": round}
     values |= {"reports": reports, "draft_path": paper_path(reports.current_subject)}
     values |= {
@@ -102,21 +100,19 @@ def as_file(request: PageRequest) -> Response:
 
 def _workbook(request: PageRequest) -> bytes:
     language, today = request.user.language, localtime(request.now).date()
-    with request.site.office.connect() as connection:
-        round = get_round(connection, request)
-        sheets = workbook.sheets_of(Figures(connection, round, today, language))
+    round = get_round(request)
+    sheets = workbook.sheets_of(Figures(request.db, round, today, language))
     title = text(language, "report.title")
     return make_file(workbook.as_workbook, title, _note(request, round), sheets)
 
 
 def _draft(request: PageRequest) -> Official:
     """Return the report with today's figures, also for those who may not open its page."""
-    with request.site.office.connect() as connection:
-        round = get_round(connection, request)
-        reports = Reports(connection, fingerprint_of_round(round))
-        subject = reports.open_subject
-        draft = paper.word_report(connection, request, round, reports.before(subject))
-        official = finish(build_paper(connection, subject, draft, request.site.council()).official)
+    round = get_round(request)
+    reports = Reports(request.db, fingerprint_of_round(round))
+    subject = reports.open_subject
+    draft = paper.word_report(request, round, reports.before(subject))
+    official = finish(build_paper(request.db, subject, draft, request.site.council()).official)
     mark = paper_mark(request.site.at_hand(), paper.OFFICIAL) or say("paperwork.draft")
     unsigned = Signer("chair", say("report.on_behalf"), "")
     return replace(official, mark=mark, signers=(unsigned,), made_at=request.now)
@@ -131,7 +127,6 @@ def _note(request: PageRequest, round: str | None) -> str:
 
 def redirect_to_paper(request: PageRequest) -> Response:
     """Redirect to the round's last submitted report, or else to its first."""
-    with request.site.office.connect() as connection:
-        reports = Reports(connection, fingerprint_of_round(get_round(connection, request)))
+    reports = Reports(request.db, fingerprint_of_round(get_round(request)))
     subject = reports.last.subject if reports.last else reports.next_subject
     return request.redirect(paper_path(subject))

@@ -57,20 +57,19 @@ def page(
 ) -> Response:
     """Show a submitted letter with its petitions, its warnings and its links."""
     links = links or LINK_PANEL.context(request)
-    with request.site.office.connect() as connection:
-        letter = _get_letter(connection, request)
-        rows = batches.petitions_in_letter(connection, letter.id)
-        people = people_of(connection, letter.unit, request.now)
-        context: dict[str, Any] = {
-            "letter": letter,
-            "rows": rows,
-            "unissued": letter.state in papers.UNISSUED,
-            "outdated": outdated_petitions(letter, rows),
-            "warnings": list(warnings_about(request, connection, letter, rows)),
-            "accounts": len(people),
-            "locked_out": locked_out(request.site.auth, people),
-            "declined": _declined(connection, letter),
-        }
+    letter = _get_letter(request.db, request)
+    rows = batches.petitions_in_letter(request.db, letter.id)
+    people = people_of(request.db, letter.unit, request.now)
+    context: dict[str, Any] = {
+        "letter": letter,
+        "rows": rows,
+        "unissued": letter.state in papers.UNISSUED,
+        "outdated": outdated_petitions(letter, rows),
+        "warnings": list(warnings_about(request, letter, rows)),
+        "accounts": len(people),
+        "locked_out": locked_out(request.site.auth, people),
+        "declined": _declined(request.db, letter),
+    }
     return render(
         request, "sending/letter.html", form=links["form"], links=links, refusal=refusal, **context
     )
@@ -86,7 +85,6 @@ def outdated_petitions(
 
 def warnings_about(
     request: PageRequest,
-    connection: Connection,
     letter: SubmittedLetter,
     rows: Sequence[ListedPetition],
 ) -> Iterator[str]:
@@ -96,13 +94,13 @@ def warnings_about(
         return
     if outdated := outdated_petitions(letter, rows):
         yield t("sending.outdated", codes=", ".join(row.code for row in outdated[:10]))
-    people = people_of(connection, letter.unit, request.now)
+    people = people_of(request.db, letter.unit, request.now)
     is_locked_out = locked_out(auth, people)
     if letter.kind == Kind.TRANSFER:
-        if is_locked_out and not LINKS.active(connection, LINKS.subject == letter.id):
+        if is_locked_out and not LINKS.active(request.db, LINKS.subject == letter.id):
             yield t("sending.locked_out", name=letter.body)
     elif is_locked_out or not people:
-        gets_mail = rows and auth.settings.sends_mail and mailed_links(connection, rows)
+        gets_mail = rows and auth.settings.sends_mail and mailed_links(request.db, rows)
         if not gets_mail:
             yield t("sending.unreached", name=letter.addressee)
 

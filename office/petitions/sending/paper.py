@@ -15,7 +15,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.meeting.sitting.terms import name_with_term
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.deadlines.rules import rule_on
 from office.kit.council.workspace import current_workspace, for_delegation
 from office.kit.formats import parse_id
@@ -47,28 +47,27 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     if not may(actor, READ_PAPERS, {}):
         return None
     signers = signers_of_letters(request)
-    with request.site.office.connect() as connection:
-        choice = get_choice(connection, parse_id(key))
-        if choice is None or key != str(choice.id):
-            return None
-        edition = active_edition(connection, choice.subject)
-        letter = batches.find_letter(connection, edition.id) if edition else None
-        listed = batches.petitions_in_letter(connection, letter.id) if letter else []
-        rows = listed if letter else waiting_petitions(connection, choice, request.today)
-        draft = replace(
-            word_letter(connection, choice, rows, request.site.council(), request.today),
-            signed_for=(own_leaders(),),
-            heads=signers,
-            parent=(t("sending.title"), f"{PATH}?workspace={current_workspace()}"),
-            may_edit=may(actor, KEEP, {}),
+    choice = get_choice(request.db, parse_id(key))
+    if choice is None or key != str(choice.id):
+        return None
+    edition = active_edition(request.db, choice.subject)
+    letter = batches.find_letter(request.db, edition.id) if edition else None
+    listed = batches.petitions_in_letter(request.db, letter.id) if letter else []
+    rows = listed if letter else waiting_petitions(request.db, choice, request.today)
+    draft = replace(
+        word_letter(request.db, choice, rows, request.site.council(), request.today),
+        signed_for=(own_leaders(),),
+        heads=signers,
+        parent=(t("sending.title"), f"{PATH}?workspace={current_workspace()}"),
+        may_edit=may(actor, KEEP, {}),
+    )
+    if letter:
+        return replace(
+            draft,
+            obsolete="sending.obsolete" if outdated_petitions(letter, listed) else "",
+            notes=tuple(warnings_about(request, letter, listed)),
+            links=(("sending.follow", f"{PATH}/{letter.id}"),),
         )
-        if letter:
-            return replace(
-                draft,
-                obsolete="sending.obsolete" if outdated_petitions(letter, listed) else "",
-                notes=tuple(warnings_about(request, connection, letter, listed)),
-                links=(("sending.follow", f"{PATH}/{letter.id}"),),
-            )
     if not rows:
         return replace(draft, lacks="sending.none_left")
     choosing = f"{PATH}/new/{choice.kind}/{rows[0].id}?chosen=1"
@@ -77,8 +76,7 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
 
 def signers_of_letters(request: PageRequest) -> tuple[Signer, ...]:
     """Return who may sign a letter. The signer named in the office's templates is preferred."""
-    with request.site.office.connect() as connection:
-        words = WORDING.read(connection)
+    words = WORDING.read(request.db)
     is_usual = words["capacity"] == say("sending.usual_capacity")
     return preferred_signers(request, words["signer"], "" if is_usual else words["capacity"])
 
@@ -150,7 +148,7 @@ def _values(
 ) -> dict[str, str]:
     """Return the values of the template's placeholders."""
     code = deadline_code(Level.CENTRAL if choice.central else Level.PROVINCE)
-    rule = rule_on(Deadlines(connection).rules, code, today)
+    rule = rule_on(load_deadlines(connection).rules, code, today)
     rounds = dict.fromkeys(name[:1].lower() + name[1:] for name in _rounds(connection, rows, today))
     issuer = get_issuer(connection, own_issuer(), council)
     return {

@@ -74,18 +74,17 @@ def overview(request: PageRequest) -> Response:
         .order_by(transfers.c.id.desc())
     )
     query = select(jobs).filter_by(kind=SUBMIT_ALL.name, owner=request.session.person)
-    with request.site.office.connect() as connection:
-        job = connection.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
-        waiting, late = (batches.batches(connection, kind, today) for kind in Kind)
-        past, paginator = paginate(connection, request, letters.where(~ON_ITS_WAY), PAGE, first=0)
-        signing = fetch_all(connection, SubmittedLetter, letters.where(ON_ITS_WAY))
-        values: dict[str, object] = {
-            "reach": _addresses(connection, waiting, request.now),
-            "urged": batches.last_urged(connection, today),
-            "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
-            "past": past,
-            "outdated": {row.id for row in signing if _is_outdated(connection, row.id, row.kind)},
-        }
+    job = request.db.execute(query.order_by(jobs.c.id.desc()).limit(1)).first()
+    waiting, late = (batches.batches(request.db, kind, today) for kind in Kind)
+    past, paginator = paginate(request.db, request, letters.where(~ON_ITS_WAY), PAGE, first=0)
+    signing = fetch_all(request.db, SubmittedLetter, letters.where(ON_ITS_WAY))
+    values: dict[str, object] = {
+        "reach": _addresses(request.db, waiting, request.now),
+        "urged": batches.last_urged(request.db, today),
+        "bodiless": request.db.scalar(select(func.count()).where(batches.BODILESS)),
+        "past": past,
+        "outdated": {row.id for row in signing if _is_outdated(request.db, row.id, row.kind)},
+    }
     running = describe(request, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
     values["needs_substitute"] = needs_substitute(request)
@@ -135,21 +134,20 @@ def compose(request: PageRequest) -> Response:
     if request.path["kind"] not in tuple(Kind):
         raise NotFound
     kind, today = Kind(request.path["kind"]), request.today
-    with request.site.office.connect() as connection:
-        if not (rows := batches.list_batch(connection, kind, parse_id(request.path["id"]), today)):
-            return request.redirect(PATH)  # all have their letter, as when the form came twice
-        choice = open_choice(connection, kind, rows)
-        chosen = [
-            petition
-            for petition in rows
-            if "chosen" not in request.query or petition.id in choice.petitions
-        ]
-        paper = build_letter(connection, choice, chosen, request.site.council(), today)
-        to = addressee_of(connection, choice.body, choice.central)
-        ticks = _checkbox_values(connection, rows)
-        merged = merged_into(connection, ticks)
-        usual = address_of(connection, to)
-        by_mail = kind is Kind.TRANSFER and not people_of(connection, rows[0].unit, request.now)
+    if not (rows := batches.list_batch(request.db, kind, parse_id(request.path["id"]), today)):
+        return request.redirect(PATH)  # all have their letter, as when the form came twice
+    choice = open_choice(request.db, kind, rows)
+    chosen = [
+        petition
+        for petition in rows
+        if "chosen" not in request.query or petition.id in choice.petitions
+    ]
+    paper = build_letter(request.db, choice, chosen, request.site.council(), today)
+    to = addressee_of(request.db, choice.body, choice.central)
+    ticks = _checkbox_values(request.db, rows)
+    merged = merged_into(request.db, ticks)
+    usual = address_of(request.db, to)
+    by_mail = kind is Kind.TRANSFER and not people_of(request.db, rows[0].unit, request.now)
     stored = {"address": usual if choice.address is None else choice.address}
     form, error = AddressForm(request.user.language, request.form or None, stored), None
     try:
@@ -215,8 +213,7 @@ def _choose(
 def wording_page(request: PageRequest) -> Response:
     """Show or save the office's letter templates and reminder days."""
     language = request.user.language
-    with request.site.office.connect() as connection:
-        stored = WORDING.read(connection) | chosen_days(connection)
+    stored = WORDING.read(request.db) | chosen_days(request.db)
     form = WordingForm(language, request.form or None, stored)
     if request.form and form.accepted():
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -234,8 +231,7 @@ def _count_unsent(day: date) -> Select[int]:
 
 def count(request: PageRequest) -> int:
     """Count the petitions that wait for a letter of transfer."""
-    with request.site.office.connect() as connection:
-        return connection.execute(_count_unsent(request.today)).scalar_one()
+    return request.db.execute(_count_unsent(request.today)).scalar_one()
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

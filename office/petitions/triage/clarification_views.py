@@ -42,10 +42,9 @@ def question(request: PageRequest) -> Response:
     if request.form and form.accepted():
         petition = run_idempotent(request, partial(_save_question, request, form.data["question"]))
         return request.redirect(f"{queue.PILE}?after={petition}")
-    with request.site.office.connect() as connection:
-        row = queue.get_unsent_petition(connection, request)
-        group, asked = _group_of(connection, request, row), question_of(connection, row.id)
-        reached = _members(connection, request, group)
+    row = queue.get_unsent_petition(request.db, request)
+    group, asked = _group_of(request.db, request, row), question_of(request.db, row.id)
+    reached = _members(request.db, request, group)
     values = {"form": form, "row": row, "asked": asked, "group": group if reached else None}
     return render(request, "triage/question.html", what="ask", **values)
 
@@ -64,8 +63,7 @@ def _save_question(request: PageRequest, words: str, tx: Change) -> int:
 
 def reply(request: PageRequest) -> Response:
     """Show or save the reply to the office's question."""
-    with request.site.office.connect() as connection:
-        petition, asked = _get_petition(connection, request)
+    petition, asked = _get_petition(request.db, request)
     language = request.user.language
     form = (
         ReplyForm(language, request.form)

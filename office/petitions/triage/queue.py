@@ -83,8 +83,7 @@ def get_unsent_petition(connection: Connection, request: PageRequest) -> Petitio
 
 def waiting(request: PageRequest) -> int:
     """Count the petitions that wait to be classified."""
-    with request.site.office.connect() as connection:
-        return Progress().left(connection)
+    return Progress().left(request.db)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

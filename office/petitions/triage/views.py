@@ -15,7 +15,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import describe_deadline, load_deadlines
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change, Revision, revisions, version
 from office.kit.database.records import fetch_all
@@ -39,23 +39,20 @@ from office.petitions.triage.suggestions import Guess, Guesser, own_level
 def next_page(request: PageRequest) -> Response:
     """Show the next petition of the queue, or the page that ends it."""
     progress = queue.Progress.of(request)
-    with request.site.office.connect() as connection:
-        if petition := progress.next_after(connection, parse_id(request.query.get("after", ""))):
-            return _render_page(connection, request, petition)
-        left, done = progress.left(connection), _done(connection, request)
+    if petition := progress.next_after(request.db, parse_id(request.query.get("after", ""))):
+        return _render_page(request, petition)
+    left, done = progress.left(request.db), _done(request)
     return render(request, "triage/end.html", left=left, done=done, way=progress)
 
 
 def petition_page(request: PageRequest) -> Response:
     """Show the petition that the URL names, for classifying."""
-    with request.site.office.connect() as connection:
-        return _render_page(connection, request, queue.get_unsent_petition(connection, request))
+    return _render_page(request, queue.get_unsent_petition(request.db, request))
 
 
 def accuracy(request: PageRequest) -> Response:
     """Show how often the suggestions matched the council's decisions."""
-    with request.site.office.connect() as connection:
-        replay = Guesser(connection, localtime(request.now).date()).replay
+    replay = Guesser(request.db, localtime(request.now).date()).replay
     return render(request, "triage/accuracy.html", replay=replay, required=REQUIRED_PERCENT)
 
 
@@ -74,10 +71,7 @@ def decide(request: PageRequest) -> Response:
             error = refused
         else:
             return request.redirect(_next_path(request, petition))
-    with request.site.office.connect() as connection:
-        return _render_page(
-            connection, request, queue.get_unsent_petition(connection, request), form, error
-        )
+    return _render_page(request, queue.get_unsent_petition(request.db, request), form, error)
 
 
 def _has_stale_body(request: PageRequest) -> bool:
@@ -137,24 +131,23 @@ def _decision(connection: Connection, request: PageRequest, action: str) -> Revi
     return done[0] if before and after and after["state"] == State.CLASSIFIED else None
 
 
-def _done(connection: Connection, request: PageRequest) -> dict[str, Any] | None:
+def _done(request: PageRequest) -> dict[str, Any] | None:
     """Return the action in `?done=` and the petition's values after it, for the undo strip."""
     action = request.query.get("done", "")
-    revision = _decision(connection, request, action)
+    revision = _decision(request.db, request, action)
     return {"act": action, "row": revision.after} if revision else None
 
 
 def _render_page(
-    connection: Connection,
     request: PageRequest,
     petition: Petition,
     form: TriageForm | None = None,
     refusal: UserError | None = None,
 ) -> Response:
     """Render a petition with the guess, or with a rejected form."""
-    guesser, language = Guesser(connection, localtime(request.now).date()), request.user.language
+    guesser, language = Guesser(request.db, localtime(request.now).date()), request.user.language
     back = select(declined).filter_by(petition=petition.id).order_by(declined.c.id)
-    refusing = fetch_all(connection, DeclinedPetition, back)
+    refusing = fetch_all(request.db, DeclinedPetition, back)
     declining = {entry.body for entry in refusing}
     place = {"commune": petition.commune, "place": petition.place}
     guess = guesser.guess(petition.text, place, without=petition.id, but=declining)
@@ -167,7 +160,7 @@ def _render_page(
         request,
         "triage/one.html",
         200 if form is None else 400,
-        **_page_context(connection, request, petition),
+        **_page_context(request, petition),
         **_offered(guesser, guess, values, declining),
         values=values,
         errors={entry.name: entry.errors for entry in checked},
@@ -247,12 +240,10 @@ def _field_bodies(guesser: Guesser, field: str, declining: set[str]) -> dict[Lev
     }
 
 
-def _page_context(
-    connection: Connection, request: PageRequest, petition: Petition
-) -> dict[str, object]:
+def _page_context(request: PageRequest, petition: Petition) -> dict[str, object]:
     """Return the queue's progress, a likely duplicate, the office's question and the deadlines."""
     deadlines, today, language = (
-        Deadlines(connection),
+        load_deadlines(request.db),
         localtime(request.now).date(),
         request.user.language,
     )
@@ -263,14 +254,14 @@ def _page_context(
     }
     return {
         "row": petition,
-        "seen": version(connection, petitions, petition.id),
-        "place": progress.place_of(connection, petition.id),
+        "seen": version(request.db, petitions, petition.id),
+        "place": progress.place_of(request.db, petition.id),
         "way": progress,
-        "done": _done(connection, request),
+        "done": _done(request),
         "undone": "undone" in request.query,
-        "twin": undecided_twin(connection, request.site.auth.settings, petition),
+        "twin": undecided_twin(request.db, request.site.auth.settings, petition),
         "personal": has_number(petition.text),
-        "asked": question_of(connection, petition.id),
+        "asked": question_of(request.db, petition.id),
         "dues": {
             value: text(language, "triage.due", told=description)
             for value, description in dues.items()

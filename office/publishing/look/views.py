@@ -38,8 +38,7 @@ def look_page(request: PageRequest) -> Response:
 
 
 def _render_page(request: PageRequest, **values: object) -> Response:
-    with request.site.office.connect() as connection:
-        form, values["look"] = _form(request, connection), look_of(connection)
+    form, values["look"] = _form(request, request.db), look_of(request.db)
     outcome = "look.saved" if "saved" in request.query else "look.public"
     portal = request.site.auth.settings.portal_url
     return render_form(request, form, "look/page.html", outcome=outcome, portal=portal, **values)
@@ -68,8 +67,7 @@ def _save_form(tx: Change, form: Form, /, **more: object) -> int:
 
 def emblem(request: PageRequest) -> Response:
     """Send the stored emblem, or redirect to the page if there is none."""
-    with request.site.office.connect() as connection:
-        digest = look_of(connection).emblem
+    digest = look_of(request.db).emblem
     return (
         send_file(request, digest, "emblem.png", inline=True)
         if digest

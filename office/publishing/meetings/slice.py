@@ -14,9 +14,8 @@ from office.publishing.meetings.public import MEETINGS, upcoming_meetings
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do if a published meeting differs from the office's present plan."""
-    with request.site.office.connect() as connection:
-        shown = upcoming_meetings(connection, request.now)
-        planned = set(planned_meetings(connection, request.now) if shown else ())
+    shown = upcoming_meetings(request.db, request.now)
+    planned = set(planned_meetings(request.db, request.now) if shown else ())
     if stale := [
         meeting for meeting in shown if replace(meeting, version=0, published=None) not in planned
     ]:

@@ -40,14 +40,10 @@ END_OF_TIME = 2**62  # a version that waits for its hour settles a to-do too
 def public_pages(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
     """Yield the public pages that show some subjects, to warn before those are changed."""
     published = HEADS.filter_by(state=State.PUBLISHED).order_by(editions.c.version.desc())
-    with request.site.office.connect() as connection:
-        names = filter(
-            None, [_edition_of(connection, Subject.parse(subject)) for subject in subjects]
-        )
-        heads = [
-            connection.execute(published.filter_by(kind=kind, key=key)).first()
-            for kind, key in names
-        ]
+    names = filter(None, [_edition_of(request.db, Subject.parse(subject)) for subject in subjects])
+    heads = [
+        request.db.execute(published.filter_by(kind=kind, key=key)).first() for kind, key in names
+    ]
     for head in filter(None, heads):
         words = "outcomes.depends" if head.kind == PETITIONS else "outcomes.depends_by_number"
         path = ONE.format(kind=head.kind, key=head.key)
@@ -74,8 +70,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each public thing whose source was renumbered, reissued or corrected."""
     if not request.user.may(RECORD_KEEPERS):
         return
-    with request.site.office.connect() as connection:
-        found = [*_renumbered(connection), *_reissued(connection), *_corrected(connection)]
+    found = [*_renumbered(request.db), *_reissued(request.db), *_corrected(request.db)]
     t = partial(text, request.user.language)
     for kind, key, name in dict.fromkeys(found):
         path = ONE.format(kind=kind, key=key)

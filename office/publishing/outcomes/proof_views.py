@@ -55,16 +55,15 @@ class ProofChoices:
         self.title, self.back = draft.title, ONE.format(**request.path)
         answered = request.path["kind"] == PETITIONS
         tasks = [entry for entry in getattr(draft.content, "tasks", ()) if entry.report]
-        with request.site.office.connect() as connection:
-            last = last_reports(connection, [entry.id for entry in tasks])
-            self.papers = _answers_with_files(connection, request.path["key"]) if answered else []
-            for task in tasks:
-                files = list(evidence_of(connection, [last[task.id].id]))
-                self.papers.append((task.title, task.report.notation, files))
-            self.files = [file for *_, files in self.papers for file in files]
-            self.is_offered = proofs.c.attachment.in_([file.id for file in self.files])
-            rows = connection.execute(select(proofs).where(self.is_offered))
-            self.chosen = {row.attachment: row for row in rows}
+        last = last_reports(request.db, [entry.id for entry in tasks])
+        self.papers = _answers_with_files(request.db, request.path["key"]) if answered else []
+        for task in tasks:
+            files = list(evidence_of(request.db, [last[task.id].id]))
+            self.papers.append((task.title, task.report.notation, files))
+        self.files = [file for *_, files in self.papers for file in files]
+        self.is_offered = proofs.c.attachment.in_([file.id for file in self.files])
+        rows = request.db.execute(select(proofs).where(self.is_offered))
+        self.chosen = {row.attachment: row for row in rows}
 
 
 def _answers_with_files(

@@ -45,9 +45,8 @@ class ActsArgs(Struct, frozen=True):
 def load_panel(request: PageRequest, rows: list[PublicationStatus]) -> dict[str, Any] | None:
     """Return the values of the panel for imported acts, or None if it has nothing to show."""
     choices = _choices(request, rows)
-    with request.site.office.connect() as connection:
-        unready = connection.scalar(select(func.count()).where(entered.c.imported, ~PUBLISHABLE))
-        job = _last_job(connection)
+    unready = request.db.scalar(select(func.count()).where(entered.c.imported, ~PUBLISHABLE))
+    job = _last_job(request.db)
     if not (unready or job or any(choices.values())):
         return None
     return {

@@ -35,14 +35,13 @@ def add_library_texts(request: PageRequest, chosen: list[Offer]) -> list[Offer]:
 
     An offer that may no longer be public loses its draft.
     """
-    with request.site.office.connect() as connection:
-        acts = Register(connection, request.today, [offer.key for offer in chosen]).open
-        expanded = [
-            _with_text(connection, offer, acts[offer.key].key)
-            if offer.key in acts
-            else replace(offer, draft=None)
-            for offer in chosen
-        ]
+    acts = Register(request.db, request.today, [offer.key for offer in chosen]).open
+    expanded = [
+        _with_text(request.db, offer, acts[offer.key].key)
+        if offer.key in acts
+        else replace(offer, draft=None)
+        for offer in chosen
+    ]
     return [_with_passages(request, offer) for offer in expanded]
 
 

@@ -77,8 +77,7 @@ class WordingContext:
 
 def enter(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the form for a resolution's text, as issued or after an amendment."""
-    with request.site.office.connect() as connection:
-        context = WordingContext(Register(connection, request.today), request)
+    context = WordingContext(Register(request.db, request.today), request)
     values: dict[str, Any] = {
         "asked": context,
         "text": request.form.get("text", context.text),

@@ -7,7 +7,7 @@ publishing page.
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Select, exists, func, select
+from sqlalchemy import Select, exists, func, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -42,12 +42,12 @@ def _candidates(reader: Reader) -> Select[*tuple[Any, ...]]:
     return wanted.order_by(documents.c.session.desc(), versions.c.id)
 
 
-def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]:
+def affected(request: PageRequest) -> list[AffectedFile]:
     """Return the documents that hide content, those on the portal first."""
-    candidates = fetch_all(connection, VersionWithPublicFile, _candidates(reader_of(request)))
+    candidates = fetch_all(request.db, VersionWithPublicFile, _candidates(reader_of(request)))
     if not candidates:
         return []
-    public = sessions(connection, request.now)
+    public = sessions(request.db, request.now)
     names = {id: session.name for session in public for id in session.document_ids}
     hiding = [
         version for version in candidates if version.id in names or version.state == State.ISSUED
@@ -58,17 +58,15 @@ def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]
 
 def load(request: PageRequest) -> dict[str, object]:
     """Return the values of the overview's panel on these documents."""
-    with request.site.office.connect() as connection:
-        affected_files = affected(connection, request)
-        notes = file_notes(connection, [affected_file.version for affected_file in affected_files])
-        left = connection.scalar(select(func.count()).select_from(UNCHECKED.subquery()))
+    affected_files = affected(request)
+    notes = file_notes(request.db, [affected_file.version for affected_file in affected_files])
+    left = request.db.scalar(select(func.count()).select_from(UNCHECKED.subquery()))
     return {"affected": affected_files, "notes": notes, "left": left}
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield one to-do for the files that need work. It is urgent if one is on the portal."""
-    with request.site.office.connect() as connection:
-        affected_files = affected(connection, request)
+    affected_files = affected(request)
     # A file that could not be checked stays on the list, but nobody can finish that work.
     due = [
         affected_file

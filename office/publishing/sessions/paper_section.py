@@ -21,6 +21,5 @@ def load(request: PageRequest, subject: str) -> dict[str, object] | None:
         return None
     if not may_see(request.site, request.user, page_of(session)):
         return None
-    with request.site.office.connect() as connection:
-        filing = is_filing(connection, parse_id(session))
+    filing = is_filing(request.db, parse_id(session))
     return {"step": next(checklist(request, get_session(request))), "filing": filing}

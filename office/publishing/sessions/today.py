@@ -51,9 +51,8 @@ def behind(connection: Connection, now: int) -> list[int]:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each session to publish again, and one for files that hide content."""
-    with request.site.office.connect() as connection:
-        results = [("publishing.todo_erased", int(key)) for key in connection.scalars(_ERASED)]
-        results += [("publishing.todo_corrected", id) for id in behind(connection, request.now)]
+    results = [("publishing.todo_erased", int(key)) for key in request.db.scalars(_ERASED)]
+    results += [("publishing.todo_corrected", id) for id in behind(request.db, request.now)]
     t = partial(text, request.user.language)
     for reason, id in results:
         if id not in request.user.hidden_meetings():

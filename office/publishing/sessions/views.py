@@ -65,16 +65,15 @@ from office.session.access import SessionContext, accessible_sessions, get_sessi
 def choose(request: PageRequest) -> Response:
     """Show the form on which the clerk ticks what of a session is to be public."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        papers: dict[str, list[OfferedVersion]] = {}
-        for version in on_offer(connection, context.number):
-            papers.setdefault(version.item, []).append(version)
-        lines = _agenda_lines(connection, context)
-        values = _page_values(connection, request, context)
-        issued = issued_papers(connection, context.number)
-        values["unshared"] = [paper for paper in issued if paper.copy != State.ISSUED]
-        values["withheld"] = withheld_for_reasons(connection, context.number)
-        values["has_preview"] = bool(_prepared(connection, context))
+    papers: dict[str, list[OfferedVersion]] = {}
+    for version in on_offer(request.db, context.number):
+        papers.setdefault(version.item, []).append(version)
+    lines = _agenda_lines(request.db, context)
+    values = _page_values(request, context)
+    issued = issued_papers(request.db, context.number)
+    values["unshared"] = [paper for paper in issued if paper.copy != State.ISSUED]
+    values["withheld"] = withheld_for_reasons(request.db, context.number)
+    values["has_preview"] = bool(_prepared(request.db, context))
     return render(request, "publishing/choose.html", papers=papers, lines=lines, **values)
 
 
@@ -122,26 +121,25 @@ def prepare(request: PageRequest) -> Response:
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the prepared edition and what it would take off, or the job that still makes it."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        ready = editions.opened(connection, _prepared(connection, context), Session)
-        job = latest_job(connection, PREPARE, session=context.number)
-        values = _page_values(connection, request, context)
-        public = session(connection, context.number, request.now)
-        if ready:
-            ticked = ticked_resolutions(connection, ready[0].content, request.now)
-            values["resolutions"] = ticked
-            values["passages"] = _passages(connection, context, ready[0].content)
-            values["unticked"] = count_unpublished(connection, context.number, besides=ticked)
-        if public and ready:
-            new = ready[0].content
-            along = (
-                (f"outcomes.{row.kind}", row.title)
-                for row in dependent_editions(connection, public, new)
-            )
-            # An annulment changes what the public reads, but not the edition's digest.
-            shown = replace(public, version=new.version, published=new.published)
-            values["is_public"] = shown == new
-            values["left_out"] = [*_left_out(public, new, request.user.language), *along]
+    ready = editions.opened(request.db, _prepared(request.db, context), Session)
+    job = latest_job(request.db, PREPARE, session=context.number)
+    values = _page_values(request, context)
+    public = session(request.db, context.number, request.now)
+    if ready:
+        ticked = ticked_resolutions(request.db, ready[0].content, request.now)
+        values["resolutions"] = ticked
+        values["passages"] = _passages(request.db, context, ready[0].content)
+        values["unticked"] = count_unpublished(request.db, context.number, besides=ticked)
+    if public and ready:
+        new = ready[0].content
+        along = (
+            (f"outcomes.{row.kind}", row.title)
+            for row in dependent_editions(request.db, public, new)
+        )
+        # An annulment changes what the public reads, but not the edition's digest.
+        shown = replace(public, version=new.version, published=new.published)
+        values["is_public"] = shown == new
+        values["left_out"] = [*_left_out(public, new, request.user.language), *along]
     making = describe(request, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": error}
     return render(request, "publishing/preview.html", **values)
@@ -176,8 +174,7 @@ def withdraw(request: PageRequest) -> Response:
 def meeting_access(request: PageRequest, subject: str) -> dict[str, object]:
     """Return whether a body's meeting is public, for its page. `subject` is like `session:12`."""
     number = parse_id(subject.removeprefix("session:"))
-    with request.site.office.connect() as connection:
-        public = bool(editions.versions(connection, SESSIONS, str(number), request.now))
+    public = bool(editions.versions(request.db, SESSIONS, str(number), request.now))
     return {"public": public}
 
 
@@ -259,22 +256,20 @@ def _prepared(connection: Connection, context: SessionContext) -> list[EditionHe
     return fetch_all(connection, EditionHead, editions.HEADS.where(condition))
 
 
-def _page_values(
-    connection: Connection, request: PageRequest, context: SessionContext
-) -> dict[str, Any]:
+def _page_values(request: PageRequest, context: SessionContext) -> dict[str, Any]:
     """Return the values that the pages for choosing and previewing share."""
-    public = session(connection, context.number, request.now)
+    public = session(request.db, context.number, request.now)
     annulled = [context.meeting.votes[id].title for id in public.annulled] if public else []
     offer = _offer(
         context.number, context.meeting.session.name, is_behind=bool(public and public.is_behind)
     )
     choices_shown = {
         "held": context,
-        "choice": _proposed(connection, context),
+        "choice": _proposed(request.db, context),
         "annulled": annulled,
     }
-    choices_shown["notes"] = file_notes(connection, on_offer(connection, context.number))
-    values = choices_shown | about(connection, request, KIND, offer)
+    choices_shown["notes"] = file_notes(request.db, on_offer(request.db, context.number))
+    values = choices_shown | about(request, KIND, offer)
     if context.meeting.host:
         values |= {"address": offer.page, "of_a_body": True}
     return values
@@ -288,9 +283,8 @@ def _offer(number: int, name: str, *, is_behind: bool) -> Offer:
 def _offers(request: PageRequest) -> Iterator[Offer]:
     """Yield the sessions that the user may publish, the latest first."""
     outlines = known_outlines(request.site, request.user)
-    with request.site.office.connect() as connection:
-        late = behind(connection, request.now)
-        prepared = set(connection.scalars(select(choices.c.session)))
+    late = behind(request.db, request.now)
+    prepared = set(request.db.scalars(select(choices.c.session)))
     names = distinct_names(outlines)
     for number in sorted(accessible_sessions(request, outlines), reverse=True):
         if outlines[number].host and number not in prepared:

@@ -24,8 +24,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     monday = week_of(request.today)[0]
     weeks = planned_weeks(request.site, monday)
     offers = make_offers(lambda *_: weeks, draft_of)(request)
-    with request.site.office.connect() as connection:
-        statuses = publication_statuses(connection, WEEKS, offers, request.now)
+    statuses = publication_statuses(request.db, WEEKS, offers, request.now)
     states = [status.state for status in statuses if status.offer.key >= str(monday)]
     for title, wanted in TITLES.items():
         if count := sum(state in wanted for state in states):

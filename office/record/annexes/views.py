@@ -74,16 +74,13 @@ def _extract_values(
 ) -> dict[str, Any]:
     """Return the template's values for extracts. `due` has those that the user may submit."""
     filed = select(*extracts.c["item", "vote"]).filter_by(session=context.number)
-    with request.site.office.connect() as connection:
-        source = load_issued_minutes(connection, context.number)
-        filed_rows = connection.execute(
-            filed.join(documents, documents.c.id == extracts.c.document)
-        )
-        dossiers = {(item, vote): item_path(context.number, item) for item, vote in filed_rows}
-        papers, jobs = (
-            papers_of(connection, account, source),
-            recent_jobs(connection, request, [SUBMIT], session=context.number),
-        )
+    source = load_issued_minutes(request.db, context.number)
+    filed_rows = request.db.execute(filed.join(documents, documents.c.id == extracts.c.document))
+    dossiers = {(item, vote): item_path(context.number, item) for item, vote in filed_rows}
+    papers, jobs = (
+        papers_of(request.db, account, source),
+        recent_jobs(request.db, request, [SUBMIT], session=context.number),
+    )
     sent = {decision for decision, paper in papers.items() if paper.state in STANDING}
     wanted = account.decisions if source.paper and context.roles & RECORD_KEEPERS else ()
     due = {decision: subject_of(source, decision) for decision in wanted if decision not in sent}
@@ -144,8 +141,7 @@ def extract(request: PageRequest) -> Response:
     )
     if decision is None or kind not in WRITERS:
         raise NotFound
-    with request.site.office.connect() as connection:
-        source = load_issued_minutes(connection, session)
+    source = load_issued_minutes(request.db, session)
     lines = final_lines(settings, request.site.office, session, account)
     paper = extract_of(account, decision, lines, source, settings.language)
     return download(request, make_file(WRITERS[kind], paper), request.path["file"])

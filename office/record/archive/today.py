@@ -27,10 +27,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     recent = select(outgoing).filter_by(**of_user).where(outgoing.c.day >= since, OF_A_SESSION)
     kinds, states = [job_kind.name for job_kind in PACK.values()], [*ACTIVE, State.DONE]
     query = select(jobs).where(jobs.c.kind.in_(kinds), jobs.c.state.in_(states))
-    with request.site.office.connect() as connection:
-        papers = fetch_all(connection, OutgoingPaper, recent.order_by(outgoing.c.id))
-        latest = {paper.session: paper for paper in papers if paper.session is not None}
-        pack_jobs = fetch_all(connection, StoredJob, query) if latest else []
+    papers = fetch_all(request.db, OutgoingPaper, recent.order_by(outgoing.c.id))
+    latest = {paper.session: paper for paper in papers if paper.session is not None}
+    pack_jobs = fetch_all(request.db, StoredJob, query) if latest else []
     for session, paper in latest.items():
         session_jobs = (job for job in pack_jobs if pack_args(job).session == session)
         if not any(

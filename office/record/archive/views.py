@@ -34,10 +34,9 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 def index(request: PageRequest) -> Response:
     """Show what the archive would hold, and the user's latest jobs that make it."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        issued = _issued(connection, context)
-        secret = connection.execute(select(paper_items).filter_by(session=context.number)).all()
-        latest = {part: _latest(connection, request, context, part) for part in _parts(context)}
+    issued = _issued(request.db, context)
+    secret = request.db.execute(select(paper_items).filter_by(session=context.number)).all()
+    latest = {part: _latest(request.db, request, context, part) for part in _parts(context)}
     shown = [
         job
         for part, job in latest.items()
@@ -86,8 +85,7 @@ def file(request: PageRequest) -> Response:
     part = _allowed(context, request.path["part"])
     if not _is_stored(request, context, part):
         return request.redirect(page_of(context.number))
-    with request.site.office.connect() as connection:
-        job = latest_job(connection, PACK[part], session=context.number)
+    job = latest_job(request.db, PACK[part], session=context.number)
     version = pack_args(job).standing if job and job.state == State.DONE else None
     with write(request.site.auth.engine) as connection:
         record_audit(
@@ -105,8 +103,7 @@ def file(request: PageRequest) -> Response:
 
 def current_version(request: PageRequest, context: SessionContext) -> str:
     """Return the version that the download of an up-to-date ZIP is logged with."""
-    with request.site.office.connect() as connection:
-        return str(_archive_version(context, _issued(connection, context)))
+    return str(_archive_version(context, _issued(request.db, context)))
 
 
 def _issued(connection: Connection, context: SessionContext) -> list[str]:

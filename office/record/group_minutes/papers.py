@@ -63,8 +63,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
         return None
     meeting = request.site.sessions.meeting(session, OPEN_SECONDS)
     discussions = _discussions(request, session, meeting)
-    with request.site.office.connect() as connection:
-        editions = last_editions(connection, [entry.subject for entry in discussions])
+    editions = last_editions(request.db, [entry.subject for entry in discussions])
     return {"discussions": discussions, "editions": editions} if discussions else None
 
 
@@ -86,8 +85,7 @@ def load(request: PageRequest, key: str) -> PaperDraft | None:
 
     room = discussion.room
     account = account_for(request, session, strict=True)
-    with request.site.office.connect() as connection:
-        transcripts = speech_texts(connection, session)
+    transcripts = speech_texts(request.db, session)
     facts = _facts(account, discussion)
     secretary, chair = account.name_of(room.secretary), account.name_of(room.presiding)
     lacks = "" if secretary and chair else "group_minutes.needs_leaders"
@@ -124,9 +122,8 @@ def _discussions(request: PageRequest, session: int, meeting: Meeting) -> list[D
 
     Secret items are left out, and so are those whose titles were given in private.
     """
-    with request.site.office.connect() as connection:
-        marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
-        secret = with_children(meeting, frozenset(marked))
+    marked = request.db.scalars(select(paper_items.c.item).filter_by(session=session))
+    secret = with_children(meeting, frozenset(marked))
     items = without_any_closed_period(meeting).items
     return [
         Discussion(session, meeting.rooms[room], items[item])

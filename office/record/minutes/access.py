@@ -64,5 +64,4 @@ def part_asked(request: PageRequest) -> Part:
 
 
 def load_minutes(request: PageRequest, context: MinutesContext) -> Minutes:
-    with request.site.office.connect() as connection:
-        return context.minutes(connection)
+    return context.minutes(request.db)

@@ -44,8 +44,7 @@ def find_next_session(request: PageRequest, course: PaperHistory) -> NextSession
         alike = (number in schedule.plenary) == (course.session in schedule.plenary)
         later = not first_day(outline) or first_day(outline) >= first_day(current)
         if alike and later and not (outline.begun or outline.host) and outline.mark == current.mark:
-            with request.site.office.connect() as connection:
-                filed = _filed(connection, number)
+            filed = _filed(request.db, number)
             has_them = all((paper.notation, paper.title) in filed for paper in course.issued)
             placed = placements(request.site, [_subject(course)])
             is_listed = any(placement.session == number for placement in placed)
@@ -70,8 +69,7 @@ def carry(request: PageRequest) -> Response:
     Each step first checks whether it is done, so a second press finishes a broken first one.
     """
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        course = load_history(connection, context.number)
+    course = load_history(request.db, context.number)
     if (next_session := find_next_session(request, course)) is None:
         raise UserError("minutes.no_following")
     get_session_by_number(request, next_session.number)  # the user needs a role there too

@@ -101,8 +101,7 @@ def index(
 ) -> Response:
     """Show the text blocks, the usual recipients and the deadline."""
     language = request.site.auth.settings.language
-    with request.site.office.connect() as connection:
-        wording, usual = wording_of(connection, language), load_settings(connection, language)
+    wording, usual = wording_of(request.db, language), load_settings(request.db, language)
     shown_blocks = [
         Block(
             name,

@@ -22,18 +22,17 @@ QUOTED = 200  # letters of a line
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     """Yield a note for each edit that may change a fact, and one that counts the others."""
-    with request.site.office.connect() as connection:
-        edition = get_edition(connection, paper)
-        if not (edition and edition.session and edition.subject.startswith("minutes:")):
-            return
-        if edition.state not in UNISSUED or not request.user.roles_in(edition.session):
-            return
-        if not has_edition(connection, paper):
-            return
-        papers = load_history(connection, edition.session).papers
-        if any(other.id == paper and other.withheld for other in papers):
-            return
-        edited = [entry for entry in submitted_entries(connection, paper) if entry.pending]
+    edition = get_edition(request.db, paper)
+    if not (edition and edition.session and edition.subject.startswith("minutes:")):
+        return
+    if edition.state not in UNISSUED or not request.user.roles_in(edition.session):
+        return
+    if not has_edition(request.db, paper):
+        return
+    papers = load_history(request.db, edition.session).papers
+    if any(other.id == paper and other.withheld for other in papers):
+        return
+    edited = [entry for entry in submitted_entries(request.db, paper) if entry.pending]
     language, path = request.user.language, OPEN.format(session=edition.session)
     label = text(language, "paperwork.compare")
     weighty = [entry for entry in edited if entry.is_uncompared or _may_change_a_fact(entry)]

@@ -31,8 +31,7 @@ from office.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
     """Yield the checklist's line that says how far the minutes are."""
     t = partial(text, request.user.language)
-    with request.site.office.connect() as connection:
-        course = load_history(connection, context.number)
+    course = load_history(request.db, context.number)
     if course.issued:
         detail = course.issued[0].notation
     elif course.under_way:

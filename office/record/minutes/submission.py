@@ -52,9 +52,8 @@ def approval_context(
     """Return the values of `minutes/approval.html`, if the user can submit the minutes now."""
     if context.closed or not context.may_write or _obstacle(minutes):
         return None
-    with request.site.office.connect() as connection:
-        transcripts = speech_texts(connection, context.held.number)
-        usual = load_settings(connection, context.language).recipients
+    transcripts = speech_texts(request.db, context.held.number)
+    usual = load_settings(request.db, context.language).recipients
     unsure = {f"said:{speech}" for speech, words in transcripts.items() if not words.confirmed}
     papers = minutes.course.papers
     with_resolutions = context.account.decisions and not minutes.course.issued

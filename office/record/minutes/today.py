@@ -35,9 +35,8 @@ def today(request: PageRequest) -> list[Todo]:
         if roles & RECORD_KEEPERS
     ]
     for number in sorted(value for value in sessions if _is_over(outlines[value]))[-LATEST:]:
-        with request.site.office.connect() as connection:
-            course = load_history(connection, number)
-            days = load_settings(connection, request.site.auth.settings.language).days
+        course = load_history(request.db, number)
+        days = load_settings(request.db, request.site.auth.settings.language).days
         due = _closing_day(request, number, outlines[number]) + timedelta(days=days)
         if step := _step(request, course, due):
             todos.append(

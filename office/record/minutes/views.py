@@ -93,8 +93,7 @@ def _page_values(
     request: PageRequest, context: MinutesContext, minutes: Minutes
 ) -> dict[str, object]:
     """Return the values for the rest of the page: warnings, approval and issuing."""
-    with request.site.office.connect() as connection:
-        warnings = warnings_of(connection, minutes)
+    warnings = warnings_of(request.db, minutes)
     standing = [] if context.closed else minutes.course.standing
     return {
         **warnings,
@@ -112,11 +111,8 @@ def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
     """Return the unfinished jobs of the submission that led to this page."""
     if "job" not in request.query:
         return []
-    with request.site.office.connect() as connection:
-        minutes_jobs = recent_jobs(connection, request, [SUBMIT], session=session)[:1]
-        resolution_jobs = recent_jobs(connection, request, [SUBMIT_RESOLUTIONS], session=session)[
-            :1
-        ]
+    minutes_jobs = recent_jobs(request.db, request, [SUBMIT], session=session)[:1]
+    resolution_jobs = recent_jobs(request.db, request, [SUBMIT_RESOLUTIONS], session=session)[:1]
     if not minutes_jobs or str(minutes_jobs[0].id) != request.query["job"]:
         return []
     return [job for job in (*minutes_jobs, *resolution_jobs) if job.state != "done"]
@@ -135,8 +131,7 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the minutes' page if it shows this paper: the minutes, or their last correction."""
     if paper.session is None or paper.link != OPEN.format(session=paper.session):
         return None
-    with request.site.office.connect() as connection:
-        standing = load_history(connection, paper.session).standing
+    standing = load_history(request.db, paper.session).standing
     return paper.link if standing and standing[-1].id == paper.id else None
 
 
@@ -190,13 +185,10 @@ def progress(request: PageRequest) -> Response:
 
 def _progress(request: PageRequest, session: int) -> str:
     """Return a fingerprint of the journal's head, the edits and the papers' states."""
-    with request.site.office.connect() as connection:
-        course = load_history(connection, session)
-        layer = Part.WHOLE if part_asked(request) is Part.WHOLE else course.layer
-        query = select(func.max(edits.c.at), func.count()).select_from(edits)
-        edit_state = connection.execute(
-            query.filter_by(session=session, layer=layer, holds=True)
-        ).one()
+    course = load_history(request.db, session)
+    layer = Part.WHOLE if part_asked(request) is Part.WHOLE else course.layer
+    query = select(func.max(edits.c.at), func.count()).select_from(edits)
+    edit_state = request.db.execute(query.filter_by(session=session, layer=layer, holds=True)).one()
     papers = [(paper.id, paper.state) for paper in course.papers]
     return fingerprint_of((request.site.sessions.head(session), tuple(edit_state), papers))
 

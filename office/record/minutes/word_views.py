@@ -33,11 +33,10 @@ def as_file(request: PageRequest) -> Response:
 
 def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> Response:
     """Send the current lines as a marked file. That of closed sittings is audited."""
-    with request.site.office.connect() as connection:
-        minutes, customs = (
-            context.minutes(connection),
-            load_settings(connection, context.language),
-        )
+    minutes, customs = (
+        context.minutes(request.db),
+        load_settings(request.db, context.language),
+    )
     official = paper.official_of(minutes, minutes.entries, customs.recipients, request.now)
     official, name = (
         paper.add_page_mark(minutes, official),

@@ -40,9 +40,8 @@ class PeriodForm(Form):
 
 def page(request: PageRequest) -> Response:
     """Show the retention period, and when each meeting's recordings will be deleted."""
-    with request.site.office.connect() as connection:
-        days, form = retention_days(connection), _form(request, connection)
-        chosen = {row.session: row.keep for row in connection.execute(select(choices))}
+    days, form = retention_days(request.db), _form(request, request.db)
+    chosen = {row.session: row.keep for row in request.db.execute(select(choices))}
     by_meeting = groupby(_recordings(request, days), attrgetter("session"))
     outlines = known_outlines(request.site, request.user)
     return render_form(
@@ -59,8 +58,7 @@ def page(request: PageRequest) -> Response:
 
 def save_period(request: PageRequest) -> Response:
     """Save the period. For a first or a shorter one, first say what it will delete."""
-    with request.site.office.connect() as connection:
-        old, form = retention_days(connection), _form(request, connection)
+    old, form = retention_days(request.db), _form(request, request.db)
     if not form.accepted():
         return page(request)
     new = form.data["days"]
@@ -98,8 +96,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not may_see(request.site, request.user, PATH):
         return
     folder = request.site.auth.settings.recordings_dir
-    with request.site.office.connect() as connection:
-        warned = connection.execute(select(warnings)).all()
+    warned = request.db.execute(select(warnings)).all()
     if days := [
         warning.delete_on
         for warning in warned
@@ -123,5 +120,4 @@ def _recordings(request: PageRequest, days: int | None) -> list[Recording]:
     """Return all recordings, with the days on which a period of `days` would delete them."""
     settings = request.site.auth.settings
     meetings = retention.read_meetings(settings)
-    with request.site.office.connect() as connection:
-        return list(retention.recordings_of(connection, settings, meetings, days, request.today))
+    return list(retention.recordings_of(request.db, settings, meetings, days, request.today))

@@ -29,9 +29,8 @@ def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> R
         return shelf
     if context.meeting.privacy.veils:
         shelf = replace(shelf, public=public_record(context.meeting))
-    with request.site.office.connect() as connection:
-        marks = connection.scalars(select(paper_items.c.item).filter_by(session=context.number))
-        secret = with_children(context.meeting, frozenset(marks))
+    marks = request.db.scalars(select(paper_items.c.item).filter_by(session=context.number))
+    secret = with_children(context.meeting, frozenset(marks))
     return (
         without_items(shelf, secret, times_of_items(request, context.number, secret))
         if secret

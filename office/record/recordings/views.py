@@ -245,8 +245,7 @@ def _deleted_on(request: PageRequest, context: SittingContext) -> date | None:
     """Return the day on which a sitting's recording was deleted, unless it has been restored."""
     if context.shelf.is_there:
         return None
-    with request.site.office.connect() as connection:
-        return deleted_on(connection, context.held.number, context.sitting.id)
+    return deleted_on(request.db, context.held.number, context.sitting.id)
 
 
 def _download_name(plan: Plan, name: str) -> str:

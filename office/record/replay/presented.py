@@ -24,9 +24,8 @@ def find_readable_version(
     request: PageRequest, context: SessionContext, version: int
 ) -> VersionDetails | None:
     """Return a version of one of the session's documents, if the user may read it."""
-    with request.site.office.connect() as connection:
-        wanted = select_versions(_readable(request, context) & (versions.c.id == version))
-        return fetch_first(connection, VersionDetails, wanted)
+    wanted = select_versions(_readable(request, context) & (versions.c.id == version))
+    return fetch_first(request.db, VersionDetails, wanted)
 
 
 def picture(request: PageRequest) -> Response:
@@ -47,7 +46,6 @@ def _readable(request: PageRequest, context: SessionContext) -> ColumnElement[bo
 def _page(request: PageRequest) -> tuple[VersionWithOutline, RenditionPage]:
     """Return the version and page that the address names, or raise NotFound."""
     readable, number = _readable(request, get_session(request)), parse_id(request.path["page"])
-    with request.site.office.connect() as connection:
-        version = version_for(connection, request.path["version"], readable)
-        page = find_page(connection, version.rendition, number)
+    version = version_for(request.db, request.path["version"], readable)
+    page = find_page(request.db, version.rendition, number)
     return version, or_404(page)

@@ -83,9 +83,8 @@ def _visitor(request: PageRequest, context: SessionContext) -> Visitor:
 def _read_query(request: PageRequest, context: SessionContext) -> ReplayQuery:
     """Return the screen and moment that the address asks for."""
     parameters, meeting = request.query, context.meeting
-    with request.site.office.connect() as connection:
-        secret = select(paper_items.c.item).filter_by(session=context.number)
-        items = frozenset(connection.scalars(secret))
+    secret = select(paper_items.c.item).filter_by(session=context.number)
+    items = frozenset(request.db.scalars(secret))
     first = next((person.id for person in _delegates(context)), "")
     asked_event = parameters.get("event")
     return ReplayQuery(

@@ -94,26 +94,25 @@ def visit(request: PageRequest) -> ResolutionsContext:
     may_read_closed = context.roles & CLOSED_RECORD_READERS
     if may_read_closed and account.has_closed_part:
         account = account_for(request, context.number, Part.WHOLE)
-    with request.site.office.connect() as connection:
-        submitting = _being_submitted(connection, context.number)  # before the rows that it locks
-        listed, rows = (
-            resolutions_of(connection, account, request.today),
-            resolutions_by_item(connection, context.number),
-        )
-        if not may_read_closed:
-            listed = [resolution for resolution in listed if not resolution.closed]
-            rows = {item: row for item, row in rows.items() if not row.closed}
-        voted = {resolution.item for resolution in listed} | account.secret
-        without_vote = [row for row in rows.values() if row.item not in voted]
-        is_behind = any(
-            resolution.stage == "reading"
-            or resolution.behind
-            or lacks_details(resolution.row)
-            or lacks_voted(resolution.row)
-            for resolution in listed
-        )
-        is_outdated = is_behind or any(row.basis for row in without_vote)
-        needs_job = is_outdated and not is_followed(connection, context.number)
+    submitting = _being_submitted(request.db, context.number)  # before the rows that it locks
+    listed, rows = (
+        resolutions_of(request.db, account, request.today),
+        resolutions_by_item(request.db, context.number),
+    )
+    if not may_read_closed:
+        listed = [resolution for resolution in listed if not resolution.closed]
+        rows = {item: row for item, row in rows.items() if not row.closed}
+    voted = {resolution.item for resolution in listed} | account.secret
+    without_vote = [row for row in rows.values() if row.item not in voted]
+    is_behind = any(
+        resolution.stage == "reading"
+        or resolution.behind
+        or lacks_details(resolution.row)
+        or lacks_voted(resolution.row)
+        for resolution in listed
+    )
+    is_outdated = is_behind or any(row.basis for row in without_vote)
+    needs_job = is_outdated and not is_followed(request.db, context.number)
     if needs_job:
         with write(request.site.office) as connection:
             follow_soon(connection, context.number)

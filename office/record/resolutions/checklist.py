@@ -27,8 +27,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     query = query.where(resolutions.c.session == context.number, texts.c.basis != "")
     if not context.roles & CLOSED_RECORD_READERS:
         query = query.where(~resolutions.c.closed)
-    with request.site.office.connect() as connection:
-        states = connection.scalars(query).all()
+    states = request.db.scalars(query).all()
     submitted = sum(state in STANDING for state in states)
     if states and context.roles & READERS:
         yield ChecklistItem(

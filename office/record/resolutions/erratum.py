@@ -47,9 +47,8 @@ def load_erratum(request: PageRequest, key: str) -> PaperDraft | None:
 
     A closed sitting's resolution has none, because letters are open.
     """
-    with request.site.office.connect() as connection:
-        edition = get_edition(connection, parse_id(key))
-        rows = list_resolutions(connection, resolutions.c.paper == parse_id(key))
+    edition = get_edition(request.db, parse_id(key))
+    rows = list_resolutions(request.db, resolutions.c.paper == parse_id(key))
     if not (edition and edition.day and key == str(edition.id) and rows) or rows[0].withheld:
         return None
     row, roles = rows[0], request.user.roles_in(rows[0].session)
@@ -83,17 +82,16 @@ def section(request: PageRequest, subject: str) -> Erratum | None:
 
     Everybody sees an issued letter. Opening the letter's own page needs a role in the session.
     """
-    with request.site.office.connect() as connection:
-        rows = list_resolutions(
-            connection, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)
-        )
-        if not rows or rows[0].withheld:
-            return None
-        assert rows[0].paper is not None, "the condition is on its paper"
-        letter = erratum_subject(rows[0].paper)
-        editions = last_editions(connection, [letter])
-        is_issued = letter in editions and editions[letter].state == State.ISSUED
-        issued = editions[letter].current if is_issued else None
+    rows = list_resolutions(
+        request.db, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)
+    )
+    if not rows or rows[0].withheld:
+        return None
+    assert rows[0].paper is not None, "the condition is on its paper"
+    letter = erratum_subject(rows[0].paper)
+    editions = last_editions(request.db, [letter])
+    is_issued = letter in editions and editions[letter].state == State.ISSUED
+    issued = editions[letter].current if is_issued else None
     allowed_roles = READERS if editions else WRITERS  # only a writer may begin the letter
     may_open = bool(request.user.roles_in(rows[0].session) & allowed_roles)
     return Erratum(letter, editions, issued, may_open) if issued or may_open else None

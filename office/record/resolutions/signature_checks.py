@@ -57,8 +57,7 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     """Yield notes for the signer: an unusual certifier, and what the office changed in the text."""
-    with request.site.office.connect() as connection:
-        rows = list_resolutions(connection, resolutions.c.paper == paper)
+    rows = list_resolutions(request.db, resolutions.c.paper == paper)
     for row in rows:
         if row.state not in UNISSUED or not row.locked:
             continue

@@ -36,9 +36,8 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the drafts in the dossiers, with the forms to upload or type another."""
     context = visit(request)
     resolution = context.requested(request)
-    with request.site.office.connect() as connection:
-        query = select_versions(_offered(request, resolution)).order_by(versions.c.id)
-        drafts = fetch_all(connection, VersionDetails, query)
+    query = select_versions(_offered(request, resolution)).order_by(versions.c.id)
+    drafts = fetch_all(request.db, VersionDetails, query)
     values = {
         "found": context,
         "one": resolution,

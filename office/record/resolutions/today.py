@@ -34,8 +34,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     query = query.where(
         ~resolutions.c.closed | (resolutions.c.session == session_with_closed_access)
     )
-    with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+    rows = request.db.execute(query).all()
     waiting, action = 0, t("resolutions.todo_act")
     for row in rows:
         todo = partial(Todo, path=path_of(row.session, row.item), act=action)

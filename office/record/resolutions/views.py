@@ -51,8 +51,7 @@ LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which
 def show_list(request: PageRequest) -> Response:
     """Show a session's resolutions."""
     context = visit(request)
-    with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [SUBMIT], session=context.held.number)
+    jobs = recent_jobs(request.db, request, [SUBMIT], session=context.held.number)
     values = {"found": context, "jobs": jobs, "here_path": list_path(context.held.number)}
     return render(request, "resolutions/list.html", 200, held=context.held, **values)
 
@@ -72,8 +71,7 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
     Not everybody who issues a closed sitting's resolution may, and a fallen one has no page.
     """
-    with request.site.office.connect() as connection:
-        rows = list_resolutions(connection, resolutions.c.paper == paper.id)
+    rows = list_resolutions(request.db, resolutions.c.paper == paper.id)
     may_read_closed = request.user.roles_in(paper.session) & CLOSED_RECORD_READERS
     readable = (row for row in rows if may_read_closed or not row.closed)
     current = (row for row in readable if row.submitted_on == row.basis)
@@ -115,19 +113,18 @@ def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str,
     """Return the values of the side panel: source, recipients, relations and annexes."""
     if resolution.row is None:
         return {"version": None, "from_pages": False, "unlisted": []}
-    with request.site.office.connect() as connection:
-        version = sources.version_of(connection, resolution.row.version)
-        readable, key = findable(reader_of(request)), str(resolution.row.id)
-        query = select_versions(readable & (versions.c.id == resolution.row.version))
-        return {
-            "version": version,
-            "opens_version": connection.execute(query).first() is not None,
-            "from_pages": version and not (version.source and is_docx(connection, version.source)),
-            "read_path": read_path,
-            "unlisted": resolution.unlisted(connection, request.today),
-            "relations": Effects(connection, [key]).made_by(key, proposed=True),
-            "annexes": available_annexes(connection, resolution.row, resolution.decided, readable),
-        }
+    version = sources.version_of(request.db, resolution.row.version)
+    readable, key = findable(reader_of(request)), str(resolution.row.id)
+    query = select_versions(readable & (versions.c.id == resolution.row.version))
+    return {
+        "version": version,
+        "opens_version": request.db.execute(query).first() is not None,
+        "from_pages": version and not (version.source and is_docx(request.db, version.source)),
+        "read_path": read_path,
+        "unlisted": resolution.unlisted(request.db, request.today),
+        "relations": Effects(request.db, [key]).made_by(key, proposed=True),
+        "annexes": available_annexes(request.db, resolution.row, resolution.decided, readable),
+    }
 
 
 def _changed_words(resolution: VotedResolution) -> dict[str, list[tuple[str, bool]]]:
@@ -187,8 +184,7 @@ def preview(request: PageRequest) -> Response:
 def send_signed(request: PageRequest) -> Response:
     """Send the signed PDF of an issued resolution, unless it was adopted in a closed sitting."""
     wanted = (resolutions.c.id == parse_id(request.path["id"])) & NUMBERED
-    with request.site.office.connect() as connection:
-        row = next(iter(list_resolutions(connection, wanted)), None)
+    row = next(iter(list_resolutions(request.db, wanted)), None)
     if row is None or not row.pdf or row.state != State.ISSUED:
         raise NotFound
     return send_file(request, row.pdf, f"{row.notation.replace('/', '-')}.pdf", inline=True)

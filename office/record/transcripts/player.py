@@ -54,8 +54,7 @@ def player_of(request: PageRequest, context: SessionContext, speech: Speech) -> 
 
 def demo_sound(request: PageRequest, speech: Speech) -> DemoSound | None:
     """Return the synthetic voice that reads a demonstration's speech, or None for any other."""
-    with request.site.office.connect() as connection:
-        transcript = find_transcript(connection, speech.session, speech.id)
+    transcript = find_transcript(request.db, speech.session, speech.id)
     return (
         demo_hooks().speech_sound(transcript.clip)
         if transcript and transcript.origin == Origin.MADE_UP

@@ -88,8 +88,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if session is None or not request.user.roles_in(session) & RECORD_KEEPERS:
         return
     waiting = select(func.count()).where(transcripts.c.session == session, HAS_TEXT)
-    with request.site.office.connect() as connection:
-        count = connection.scalar(waiting.where(transcripts.c.confirmed_by.is_(None)))
+    count = request.db.scalar(waiting.where(transcripts.c.confirmed_by.is_(None)))
     if count:
         t = partial(text, request.user.language)
         title = t("transcripts.todo", count=count)

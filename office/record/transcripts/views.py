@@ -64,11 +64,10 @@ def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOv
         titles = {id: item.title for id, item in account.items.items()}
     except UserError as refusal:  # recordings stay playable when the journal cannot be verified
         error = refusal
-    with request.site.office.connect() as connection:
-        rows, machine = (
-            _list_transcripts(connection, context),
-            _recognition_state(connection, request, context),
-        )
+    rows, machine = (
+        _list_transcripts(request.db, context),
+        _recognition_state(request, context),
+    )
     written = [speech for speech in speeches if speech.id in rows and rows[speech.id].has_text]
     unchecked = [speech for speech in written if rows[speech.id].confirmed_by is None]
     return TranscriptOverview(speeches, titles, rows, len(written), unchecked, machine, error)
@@ -77,8 +76,7 @@ def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOv
 def progress(request: PageRequest) -> Response:
     """Render how far the transcribing is, without replaying the journal."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        machine = _recognition_state(connection, request, context)
+    machine = _recognition_state(request, context)
     return render_page(request, "transcripts/progress.html", context, machine=machine)
 
 
@@ -132,15 +130,14 @@ def _speech_page(
     error: UserError | None = None,
 ) -> Response:
     """Render a transcript beside its clip."""
-    with request.site.office.connect() as connection:
-        transcript = storage.find_transcript(connection, context.number, speech.id)
-        text, rows = (
-            storage.passages_of(connection, transcript),
-            _list_transcripts(connection, context),
-        )
-        machine = _recognition_state(connection, request, context)
-        deleted = deleted_on(connection, context.number, speech.sitting)
-        untouched = transcript is not None and operations.is_untouched(connection, transcript)
+    transcript = storage.find_transcript(request.db, context.number, speech.id)
+    text, rows = (
+        storage.passages_of(request.db, transcript),
+        _list_transcripts(request.db, context),
+    )
+    machine = _recognition_state(request, context)
+    deleted = deleted_on(request.db, context.number, speech.sitting)
+    untouched = transcript is not None and operations.is_untouched(request.db, transcript)
     at = _start_second(request, text)
     begun = [id for id, words in text.items() if words[0].start <= at]
     confirmed = bool(text and transcript and transcript.confirmed_by)
@@ -212,13 +209,11 @@ def _list_transcripts(
     return {transcript.speech: transcript for transcript in listed}
 
 
-def _recognition_state(
-    connection: Connection, request: PageRequest, context: SessionContext
-) -> dict[str, object]:
+def _recognition_state(request: PageRequest, context: SessionContext) -> dict[str, object]:
     """Return what keeps speech recognition from running, and the speeches that wait for it."""
     settings = request.site.auth.settings
-    waiting = {clip.speech for clip in untranscribed_clips(connection, settings, context.number)}
-    state = connection.scalar(select(jobs.c.state).filter_by(periodic=WRITE_DOWN.name))
+    waiting = {clip.speech for clip in untranscribed_clips(request.db, settings, context.number)}
+    state = request.db.scalar(select(jobs.c.state).filter_by(periodic=WRITE_DOWN.name))
     broken = waiting and state in (State.REFUSED, State.GIVEN_UP)
     lacks = missing_requirement(settings) or ("working" if broken else "")
     return {"lacks": lacks, "waiting": set() if lacks else waiting}

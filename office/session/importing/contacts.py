@@ -38,8 +38,7 @@ def contact_changes(
     if not rows:
         return []
     try:
-        with request.site.office.connect() as connection:
-            stored = load_contacts(connection)
+        stored = load_contacts(request.db)
     except SQLAlchemyError:  # a session can be made even then
         log.warning("contact details could not be read")
         return []

@@ -105,8 +105,7 @@ def roster_days(request: PageRequest) -> RosterDays:
     Return no days if the office's database fails, so that a session can still be made.
     """
     try:
-        with request.site.office.connect() as connection:
-            return RosterDays(roster_spans(connection), request.today)
+        return RosterDays(roster_spans(request.db), request.today)
     except SQLAlchemyError:
         log.warning("the roster could not be read")
         return NO_ROSTER

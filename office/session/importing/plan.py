@@ -151,9 +151,8 @@ def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
     roster = None
     if roster_days(request).spans:
         day = placed.roster_day or request.today
-        with request.site.office.connect() as connection:
-            existing_persons = known_people(connection, names, placed.plan, day, recent)
-            roster = roster_on(connection, day, names) if placed.from_roster else None
+        existing_persons = known_people(request.db, names, placed.plan, day, recent)
+        roster = roster_on(request.db, day, names) if placed.from_roster else None
     work = find_doubts(work, existing_persons)
     years = placed.birth_years
     try:

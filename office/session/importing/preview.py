@@ -89,8 +89,7 @@ def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
     day = prepared.work.placed.roster_day
     if day is None or prepared.match.open:
         return []
-    with request.site.office.connect() as connection:
-        roster = roster_on(connection, day)
+    roster = roster_on(request.db, day)
     return off_roster(prepared.plan, roster) if roster else []
 
 

@@ -192,8 +192,7 @@ def write_down(request: PageRequest) -> Response:
 def _from_roster(request: PageRequest, plan: Plan) -> Plan:
     """Take the delegates from the roster, and guests, rooms and seats from the last session."""
     day = session_day(plan.session, plan.sittings, request.today)
-    with request.site.office.connect() as connection:
-        roster = roster_on(connection, day, accounts.names(request.site.auth))
+    roster = roster_on(request.db, day, accounts.names(request.site.auth))
     if roster is None:
         raise UserError("membership.nobody_then", day=f"{day:%d/%m/%Y}")
     before = council_session(request)

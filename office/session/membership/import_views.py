@@ -101,8 +101,7 @@ def hand_in(request: PageRequest) -> Response:
 def _council(request: PageRequest) -> tuple[dict[str, str], str]:
     """Return the council's bodies and its name, by which a list's committees are recognised."""
     day = parse_day(request.form.get("day", "")) or request.today
-    with request.site.office.connect() as connection:
-        return queries.body_kinds(connection, day), current_profile().name
+    return queries.body_kinds(request.db, day), current_profile().name
 
 
 def _likely_day(request: PageRequest, stated: str) -> date:
@@ -111,12 +110,11 @@ def _likely_day(request: PageRequest, stated: str) -> date:
     That is the term's first day for its first list, and the day shown for a later one.
     """
     day = parse_day(request.form.get("day", "")) or request.today
-    with request.site.office.connect() as connection:
-        coming = (term for term in queries.list_terms(connection) if term.first_day > day)
-        term = next((term for term in coming if stated and is_same_term(term.label, stated)), None)
-        term = term or queries.nearest_term(connection, day) or first_term(stated, day)
-        day = term.nearest(day)
-        return day if queries.roster_on(connection, day) else term.first_day
+    coming = (term for term in queries.list_terms(request.db) if term.first_day > day)
+    term = next((term for term in coming if stated and is_same_term(term.label, stated)), None)
+    term = term or queries.nearest_term(request.db, day) or first_term(stated, day)
+    day = term.nearest(day)
+    return day if queries.roster_on(request.db, day) else term.first_day
 
 
 def preview(request: PageRequest) -> Response:
@@ -130,9 +128,8 @@ def preview(request: PageRequest) -> Response:
 
 def send(request: PageRequest) -> Response:
     """Save the preview's form. The main button also saves the list, if it is still as shown."""
-    with request.site.office.connect() as connection:
-        if is_resubmission(connection, request):
-            return to_roster(request, request.today)
+    if is_resubmission(request.db, request):
+        return to_roster(request, request.today)
     kept = UPLOADS.find(request).read
     prepared = _prepare(request, _with_form_values(request, kept))
     UPLOADS.update(request, prepared.work)
@@ -182,8 +179,7 @@ def _prepare(request: PageRequest, work: ListImportState) -> Preview:
     plan, years = work.placed.plan, work.placed.birth_years
     names = accounts.names(request.site.auth)
     council = request.site.council_session()
-    with request.site.office.connect() as connection:
-        known = known_people(connection, names, plan, work.day, [council])
+    known = known_people(request.db, names, plan, work.day, [council])
     work = find_doubts(work, known)
     likely = {doubt.row: doubt.likely for doubt in work.doubts if doubt.likely is not None}
     refusal = None
@@ -194,8 +190,7 @@ def _prepare(request: PageRequest, work: ListImportState) -> Preview:
             refuse_wrong_plan(match.plan)
     except UserError as error:
         refusal = error
-    with request.site.office.connect() as connection:
-        return _compare(connection, work, match, refusal)
+    return _compare(request.db, work, match, refusal)
 
 
 def _compare(
@@ -268,8 +263,7 @@ def _ends_a_term(request: PageRequest, day: date) -> bool:
 
     The hand-over page then follows, and closes the accounts of those who leave.
     """
-    with request.site.office.connect() as connection:
-        return ends_a_term(connection, request.today, day)
+    return ends_a_term(request.db, request.today, day)
 
 
 def _page(request: PageRequest, prepared: Preview, error: UserError | None = None) -> Response:
@@ -300,8 +294,7 @@ def _page(request: PageRequest, prepared: Preview, error: UserError | None = Non
 def _against_last_term(request: PageRequest, prepared: Preview) -> Differences:
     """Return the differences to show. A term's first list is compared with the last term."""
     day = prepared.work.day
-    with request.site.office.connect() as connection:
-        if queries.roster_on(connection, day):
-            return prepared.differences
-        last = queries.delegates_on(connection, prepared.term.first_day - operations.ONE_DAY)
+    if queries.roster_on(request.db, day):
+        return prepared.differences
+    last = queries.delegates_on(request.db, prepared.term.first_day - operations.ONE_DAY)
     return _sure_differences(last.values(), prepared.delegates, prepared.match)

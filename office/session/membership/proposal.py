@@ -61,8 +61,7 @@ def sources(request: PageRequest) -> dict[date, int]:
 def show(request: PageRequest) -> Response:
     """Show the roster that the stored sessions suggest."""
     plans = _plans(request)
-    with request.site.office.connect() as connection:
-        steps = _steps(connection, plans, request.today)
+    steps = _steps(request.db, plans, request.today)
     if not steps:
         return request.redirect(PATH)
     return render(request, "membership/proposal.html", steps=steps, seen=fingerprint_of(steps))

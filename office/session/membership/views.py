@@ -73,8 +73,7 @@ def _leavers(request: PageRequest) -> Iterator[Todo]:
         covers(mandates, day_of(opened[last])),
         covers(mandates, request.today + timedelta(days=1)),
     )
-    with request.site.office.connect() as connection:
-        rows = connection.execute(query).all()
+    rows = request.db.execute(query).all()
     for row in rows:
         yield Todo(
             title=text(request.user.language, "membership.still_counted", name=row.name),

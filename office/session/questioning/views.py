@@ -29,7 +29,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage, InWriting, OfficeHolder, QuestionStage
 from hub.meeting.votes.effective_results import results_of
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.doubles import ask_if_listed, wording
 from office.kit.hooks import Slot
 from office.kit.registry import implementations_of, load_sections
@@ -181,8 +181,7 @@ def _contest_days(request: PageRequest, meeting: Meeting) -> dict[str, str]:
     if not received:
         return {}
     try:
-        with request.site.office.connect() as connection:
-            deadlines = Deadlines(connection)
+        deadlines = load_deadlines(request.db)
     except SQLAlchemyError:
         return {}
     return {id: str(deadlines.due("answer_contest", day).day) for id, day in received.items()}

@@ -40,8 +40,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the user's linked accounts and recent batches."""
     own = {"person": request.session.person}
     newest = select(batches).filter_by(**own).order_by(batches.c.id.desc()).limit(RECENT)
-    with request.site.office.connect() as connection:
-        recent = fetch_all(connection, PhoneBatch, newest)
+    recent = fetch_all(request.db, PhoneBatch, newest)
     return render(
         request,
         "mobile/accounts.html",
@@ -77,9 +76,8 @@ def save(request: PageRequest) -> Response:
 
 def show_batch(request: PageRequest) -> Response:
     """Show how far one of the user's batches has come, paper by paper."""
-    with request.site.office.connect() as connection:
-        batch = _own_batch(request, connection)
-        items = store.items_of(connection, batch.id)
+    batch = _own_batch(request, request.db)
+    items = store.items_of(request.db, batch.id)
     visible = papers(request, outgoing.c.id.in_(item.paper for item in items))
     return render(
         request,
@@ -106,8 +104,7 @@ def phone_status(request: PageRequest) -> dict[str, int | None]:
     """Return the id of the user's running batch under "batch"; {} if no service is set up."""
     if not offered(request.site.auth.settings):
         return {}
-    with request.site.office.connect() as connection:
-        return {"batch": store.active_batch(connection, request.session.person)}
+    return {"batch": store.active_batch(request.db, request.session.person)}
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -217,5 +217,4 @@ def _is_done(request: PageRequest, task: SigningStep) -> bool:
         query = select(signers.c.signed_at).filter_by(
             outgoing=task.paper, field=task.stamps[0].field
         )
-    with request.site.office.connect() as connection:
-        return connection.scalar(query) is not None
+    return request.db.scalar(query) is not None

@@ -163,8 +163,7 @@ def _handle_form(
             return request.redirect(f"{LIBRARY}/{key}?done={submission_key(request)}")
     except UserError as error:
         values["refusal"] = error
-    with request.site.office.connect() as connection:
-        form = read(connection, life := load(connection)[1])
+    form = read(request.db, life := load(request.db)[1])
     values |= {"life": life, "name": text(request.user.language, title)}
     return render_form(request, form, "life/form.html", **values)
 

@@ -21,10 +21,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each such relation, until it is removed or entered for the new number."""
     if not request.user.may(OFFICE):
         return
-    with request.site.office.connect() as connection:
-        if not (former := former_names(connection)):
-            return
-        effects = Effects(connection)
+    if not (former := former_names(request.db)):
+        return
+    effects = Effects(request.db)
     targets = renumbered(effects, former)
     related = {(relation.source, relation.name) for relation in effects.relations}
     t = partial(text, request.user.language)

@@ -17,7 +17,7 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.access import reader_of
 from office.kit.acts import ActionSummary, get_action_summary
 from office.kit.council.profile import module_on
@@ -116,10 +116,10 @@ def _summed(tallies: list[TaskTally]) -> dict[str, list[int]]:
     return sums
 
 
-def _last_action(connection: Connection, request: PageRequest) -> tuple[ActionSummary, str] | None:
+def _last_action(request: PageRequest) -> tuple[ActionSummary, str] | None:
     """Return the user's last action for the undo strip, and the noun of what it changed."""
     result = (
-        (get_action_summary(connection, request, table), noun) for table, noun in TABLES.items()
+        (get_action_summary(request.db, request, table), noun) for table, noun in TABLES.items()
     )
     return next(((done, noun) for done, noun in result if done), None)
 
@@ -136,20 +136,17 @@ def _requested_day(request: PageRequest) -> tuple[date, UserError | None]:
 def every(request: PageRequest) -> Response:
     """Show the library's list, as on the requested day."""
     day, refusal = _requested_day(request)
-    with request.site.office.connect() as connection:
-        keys = matching_keys(connection, request.query, day)
-        paginator = Paginator(request, len(keys))
-        shown = paginator.slice(keys)
-        effects = Effects(connection, shown)
-        tallies = _tallies(
-            connection, COUNTED & (tasks.c.source == Source.RESOLUTION), request.today
-        )
-        values: dict[str, Any] = {
-            "listed": lives_of(connection, effects, shown),
-            "acts": {key: describe_act(effects, act, day) for key, act in effects.known.items()},
-            "issuers": issuer_choices(connection),
-            "done": _last_action(connection, request),
-        }
+    keys = matching_keys(request.db, request.query, day)
+    paginator = Paginator(request, len(keys))
+    shown = paginator.slice(keys)
+    effects = Effects(request.db, shown)
+    tallies = _tallies(request.db, COUNTED & (tasks.c.source == Source.RESOLUTION), request.today)
+    values: dict[str, Any] = {
+        "listed": lives_of(request.db, effects, shown),
+        "acts": {key: describe_act(effects, act, day) for key, act in effects.known.items()},
+        "issuers": issuer_choices(request.db),
+        "done": _last_action(request),
+    }
     values |= {"paginator": paginator, "sums": _summed(tallies), "refusal": refusal}
     values |= {"statuses": STATUSES, "kinds": ACT_KINDS, "on": day, "today": request.today}
     values |= {"asked": request.query, "filtered": bool(request.query.keys() - {"done"})}
@@ -173,14 +170,13 @@ def open_stages(life: Life, marks: Mapping[Stage, Mark]) -> list[Stage]:
 def index(request: PageRequest) -> Response:
     """Show an act with its status, text, relations and stages."""
     today = request.today
-    with request.site.office.connect() as connection:
-        effects, life = load_life(connection, request.path["id"])
-        done = _last_action(connection, request)
-        values = _relations(connection, effects, life) | _text(connection, request, effects, life)
-        marks = course_of(connection, life, reader_of(request))
-        tallies = _tallies(connection, of_articles(life), today) if life.subject else []
-        examining = load_statuses(connection, today, supervisions.c.resolution == life.key)
-        publication = life.subject and publication_due(connection, Deadlines(connection), life)
+    effects, life = load_life(request.db, request.path["id"])
+    done = _last_action(request)
+    values = _relations(request.db, effects, life) | _text(request, effects, life)
+    marks = course_of(request.db, life, reader_of(request))
+    tallies = _tallies(request.db, of_articles(life), today) if life.subject else []
+    examining = load_statuses(request.db, today, supervisions.c.resolution == life.key)
+    publication = life.subject and publication_due(request.db, load_deadlines(request.db), life)
     enterable_now = open_stages(life, marks)
     marks = as_amended(marks, life, values["act"])
     days = {stage: mark.day for stage, mark in marks.items()}
@@ -221,9 +217,7 @@ def _relations(connection: Connection, effects: Effects, life: Life) -> dict[str
     return {"made": made, "upon": upon, "dates": dates, "passages": load_passages(connection, ids)}
 
 
-def _text(
-    connection: Connection, request: PageRequest, effects: Effects, life: Life
-) -> dict[str, Any]:
+def _text(request: PageRequest, effects: Effects, life: Life) -> dict[str, Any]:
     """Return the page's values for an act's text and status. A draft or proposal has neither."""
     if not life.issued:
         return {
@@ -240,23 +234,23 @@ def _text(
     values["has_read_end"] = False
     values["of_district"] = life.issued.normative and is_district(act.issuer, life.issued.day)
     if life.subject:
-        row = list_resolutions(connection, resolutions.c.id == life.id)[0]
+        row = list_resolutions(request.db, resolutions.c.id == life.id)[0]
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
         read = select(*own_readings.c["expires", "period_end"]).filter_by(id=life.id)
         values |= {"row": row, "work": path_of(row.session, row.item)}
-        values["has_read_end"] = any(connection.execute(read).first() or ())
+        values["has_read_end"] = any(request.db.execute(read).first() or ())
     else:
-        sections = load_text(connection, life.key)
-        values["original"] = file_of(connection, life.key)
+        sections = load_text(request.db, life.key)
+        values["original"] = file_of(request.db, life.key)
     if life.issued.doubted or not life.issued.checked:
-        values["doubts"] = load_doubts(connection, life.key)
-        values["unclear"] = load_unclear(connection, life.key)
-    values |= {"asked_day": day != request.today, "grounds": _grounds(connection, request, act)}
+        values["doubts"] = load_doubts(request.db, life.key)
+        values["unclear"] = load_unclear(request.db, life.key)
+    values |= {"asked_day": day != request.today, "grounds": _grounds(request, act)}
     values["section_statuses"] = section_statuses(act, sections)
     return values | {"marked": mark_text(act, sections)}
 
 
-def _grounds(connection: Connection, request: PageRequest, act: Act) -> Grounds | None:
+def _grounds(request: PageRequest, act: Act) -> Grounds | None:
     """Return the evidence for an act's legal status, or None unless the query asks for it."""
     if "grounds" not in request.query:
         return None
@@ -265,7 +259,7 @@ def _grounds(connection: Connection, request: PageRequest, act: Act) -> Grounds 
         request.user.language,
         lambda key, ground: f"{LIBRARY}/{key}{day}#{section_anchor(ground.section)}",
     )
-    return load_grounds(connection, act, request.query["grounds"], audience)
+    return load_grounds(request.db, act, request.query["grounds"], audience)
 
 
 def file_of(connection: Connection, key: str) -> OriginalFile | None:
@@ -276,21 +270,19 @@ def file_of(connection: Connection, key: str) -> OriginalFile | None:
 
 def original(request: PageRequest) -> Response:
     """Send the file from which an act was imported."""
-    with request.site.office.connect() as connection:
-        file = or_404(file_of(connection, request.path["id"]))
+    file = or_404(file_of(request.db, request.path["id"]))
     return send_file(request, file.file, file.file_name.rpartition("/")[2])
 
 
 def articles(request: PageRequest) -> Response:
     """Show a resolution's articles, each with its tasks."""
     today = request.today
-    with request.site.office.connect() as connection:
-        _, life = load_life(connection, request.path["id"])
-        if not (life.subject and module_on("tasks")):
-            return request.redirect(life.path)
-        words = articles_of(connection, life.id)
-        tallies = _tallies(connection, of_articles(life), today)
-        rows = {tally.subject: _first_tasks(connection, tally.subject, today) for tally in tallies}
+    _, life = load_life(request.db, request.path["id"])
+    if not (life.subject and module_on("tasks")):
+        return request.redirect(life.path)
+    words = articles_of(request.db, life.id)
+    tallies = _tallies(request.db, of_articles(life), today)
+    rows = {tally.subject: _first_tasks(request.db, tally.subject, today) for tally in tallies}
     own = {f"{life.subject}:{number}": (number, lines) for number, lines in words.items()}
     # An article may have lost its number since, when the text was returned and changed.
     own |= {entry: (entry[len(life.subject) + 1 :], []) for entry in rows if entry not in own}

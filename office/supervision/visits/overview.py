@@ -8,10 +8,10 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from msgspec import Struct
-from sqlalchemy import Connection, func, select
+from sqlalchemy import func, select
 
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, entered_before_upgrade
+from office.deadlines.calculator import Deadlines, entered_before_upgrade, load_deadlines
 from office.kit.database.records import fetch_all
 from office.kit.formats import format_weekday
 from office.supervision.visits import notifications, store
@@ -76,13 +76,13 @@ class Overview(Struct, frozen=True):
         )
 
 
-def overview(connection: Connection, request: PageRequest, supervision: int) -> Overview:
+def overview(request: PageRequest, supervision: int) -> Overview:
     query = store.with_subject().where(visits.c.supervision == supervision)
     loaded = fetch_all(
-        connection, Visit, query.order_by(visits.c.day, visits.c.departure, visits.c.id)
+        request.db, Visit, query.order_by(visits.c.day, visits.c.departure, visits.c.id)
     )
-    keeps = store.keeps(connection, request, supervision)
-    return Overview(supervision, build_visit_views(connection, request, loaded), keeps)
+    keeps = store.keeps(request.db, request, supervision)
+    return Overview(supervision, build_visit_views(request, loaded), keeps)
 
 
 def _host_due(deadlines: Deadlines, day: date) -> date:
@@ -94,14 +94,12 @@ def _host_due(deadlines: Deadlines, day: date) -> date:
     return due.day if due.rule.working else day - timedelta(days=due.rule.days)
 
 
-def build_visit_views(
-    connection: Connection, request: PageRequest, loaded: Sequence[Visit]
-) -> list[VisitView]:
+def build_visit_views(request: PageRequest, loaded: Sequence[Visit]) -> list[VisitView]:
     """Return the views of some visits, with a few queries for all of them."""
-    held, by = holders(connection, loaded, request.today), (entries.c.visit, entries.c.kind)
+    held, by = holders(request.db, loaded, request.today), (entries.c.visit, entries.c.kind)
     counted = select(*by, func.count()).where(entries.c.visit.in_(held), ~entries.c.removed)
-    counts = {(id, kind): count for id, kind, count in connection.execute(counted.group_by(*by))}
-    deadlines, older = Deadlines(connection), entered_before_upgrade(connection, visits)
+    counts = {(id, kind): count for id, kind, count in request.db.execute(counted.group_by(*by))}
+    deadlines, older = load_deadlines(request.db), entered_before_upgrade(request.db, visits)
     return [
         VisitView(
             stored=visit,

@@ -42,8 +42,7 @@ MILLISECOND = 1000
 
 
 def _get_writable_visit(request: PageRequest) -> Visit:
-    with request.site.office.connect() as connection:
-        return store.get_writable_visit(connection, request)
+    return store.get_writable_visit(request)
 
 
 FILES = Attachments(visits, OWN, Policy(), Policy())  # `document` sends them to those who go
@@ -66,8 +65,7 @@ def _for_the_writer(handler: Handler) -> Handler:
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the page for taking notes. With `?kept` it is the offline copy, which holds no note."""
     visit = _get_writable_visit(request)
-    with request.site.office.connect() as connection:
-        view = build_visit_views(connection, request, [visit])[0]
+    view = build_visit_views(request, [visit])[0]
     values: dict[str, Any] = {
         "said": None if "kept" in request.query else _user_notes(request, visit),
         "documents": FILES.panel(request, visit).files,
@@ -131,9 +129,8 @@ def device(request: PageRequest) -> Response:
 
 def photo(request: PageRequest) -> Response:
     """Send a photo to anybody inside, and to a member who took it."""
-    with request.site.office.connect() as connection:
-        visit = store.get_visit(connection, request)
-        found = notes.of_visit(connection, visit.id, id=parse_id(request.path["file"]))
+    visit = store.get_visit(request.db, request)
+    found = notes.of_visit(request.db, visit.id, id=parse_id(request.path["file"]))
     for entry in found:
         is_own = entry.person == request.session.person
         if entry.photo and (is_own or request.user.may(READ.allowed)):
@@ -180,8 +177,7 @@ def _sending(request: PageRequest) -> SentEntry:
 
 def _save(request: PageRequest, sent: SentEntry) -> Visit:
     """Store a sending with its photo, and return the visit."""
-    with request.site.office.connect() as connection:
-        old = notes.stored(connection, store.get_writable_visit(connection, request).id, sent)
+    old = notes.stored(request.db, store.get_writable_visit(request).id, sent)
     wanted = sent.kind == PHOTO and not (sent.removed or (old and old.photo))
     files = (
         notes.keep_photo(request.site, request.upload.content) if wanted and request.upload else {}
@@ -198,8 +194,7 @@ def _user_notes(request: PageRequest, visit: Visit, **having: str) -> list[dict[
     `late` says that one came after the visit's minutes were closed, and `locked` that it is part of
     the closed minutes.
     """
-    with request.site.office.connect() as connection:
-        found = notes.of_visit(connection, visit.id, person=request.session.person, **having)
+    found = notes.of_visit(request.db, visit.id, person=request.session.person, **having)
     return [
         {name: getattr(entry, name) for name in ("id", "key", "revision", "kind", "site", "text")}
         | {"at": entry.at // MILLISECOND}

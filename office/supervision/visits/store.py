@@ -78,7 +78,7 @@ def is_in_council(roles: frozenset[Role], posts: Callable[[], Sequence[Post]]) -
     return bool(roles & WRITERS or posts())
 
 
-def writes(connection: Connection, request: PageRequest, visit: Visit) -> bool:
+def writes(request: PageRequest, visit: Visit) -> bool:
     """Return whether the user may write notes on a visit.
 
     Somebody who is taken off the delegation can still hand in what their device holds, but not
@@ -90,15 +90,15 @@ def writes(connection: Connection, request: PageRequest, visit: Visit) -> bool:
     if person in people_on(visit):
         return True
     works_on = permissions.worked_on_by(actor_of(request))
-    if permissions.matches(connection, visit.supervision, works_on):
+    if permissions.matches(request.db, visit.supervision, works_on):
         return True
     own_devices = select(devices.c.id).filter_by(visit=visit.id, person=person)
-    return bool(connection.scalar(own_devices))
+    return bool(request.db.scalar(own_devices))
 
 
-def get_writable_visit(connection: Connection, request: PageRequest) -> Visit:
-    visit = get_visit(connection, request)
-    if not writes(connection, request, visit):
+def get_writable_visit(request: PageRequest) -> Visit:
+    visit = get_visit(request.db, request)
+    if not writes(request, visit):
         raise NotFound
     return visit
 

@@ -43,12 +43,9 @@ def _unsigned_near(day: date) -> Select[Any]:
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield the user's to-dos for the recent and coming visits that they go on or own."""
     person = request.session.person
-    with request.site.office.connect() as connection:
-        near = fetch_all(connection, _OwnedVisit, _unsigned_near(request.today))
-        own = [
-            stored for stored in near if stored.owner == person or person in store.people_on(stored)
-        ]
-        visit_views = build_visit_views(connection, request, own) if own else []
+    near = fetch_all(request.db, _OwnedVisit, _unsigned_near(request.today))
+    own = [stored for stored in near if stored.owner == person or person in store.people_on(stored)]
+    visit_views = build_visit_views(request, own) if own else []
     for stored, visit_view in zip(own, visit_views, strict=True):
         if store.is_in_council(request.user.roles, request.user.own_posts):
             yield from _member_todos(request, visit_view)

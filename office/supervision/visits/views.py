@@ -39,8 +39,7 @@ class _Topic(NamedTuple):
 def _check_file_access(request: PageRequest) -> ColumnElement[bool]:
     """Let all inside read a visit's files, but only its supervision's managers change them."""
     if request.form:
-        with request.site.office.connect() as connection:
-            store.get_managed_visit(connection, request)
+        store.get_managed_visit(request.db, request)
     return true()
 
 
@@ -51,9 +50,8 @@ def plan(request: PageRequest) -> Response:
     """Plan a visit of the supervision in the address, or change the visit there."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save_plan(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
-    with request.site.office.connect() as connection:
-        subject, visit, form = _planning(connection, request)
-        return render_form(request, form, "visits/plan.html", row=visit, subject=subject)
+    subject, visit, form = _planning(request.db, request)
+    return render_form(request, form, "visits/plan.html", row=visit, subject=subject)
 
 
 def _planning(
@@ -87,8 +85,7 @@ def wording(request: PageRequest) -> Response:
     """Show or save the words of a visit's record."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save_wording(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
-    with request.site.office.connect() as connection:
-        visit = store.get_managed_visit(connection, request)
+    visit = store.get_managed_visit(request.db, request)
     form = RecordForm(request.user.language, request.form or None, visit.as_dict())
     error = None if visit.state == State.OPEN else UserError("visits.moved_on")
     return render_form(request, form, "visits/wording.html", row=visit, refusal=error)
@@ -105,20 +102,19 @@ def _save_wording(tx: Change, request: PageRequest) -> int | None:
 
 def one(request: PageRequest) -> Response:
     """Show a visit with its notes, its record and its people."""
-    with request.site.office.connect() as connection:
-        visit = store.get_visit(connection, request)
-        view, noted = (
-            build_visit_views(connection, request, [visit])[0],
-            notes.of_visit(connection, visit.id),
-        )
-        keeps = store.keeps(connection, request, visit.supervision)
-        values: dict[str, Any] = {
-            "grouped": papers.by_site(visit, noted),
-            "late": [entry.id for entry in noted if notes.is_late(visit, entry)],
-            "done": get_action_summary(connection, request, visits),
-            "writes": store.writes(connection, request, visit),
-            "officials": view.ahead and notifications.officials_of(connection, visit, request.now),
-        }
+    visit = store.get_visit(request.db, request)
+    view, noted = (
+        build_visit_views(request, [visit])[0],
+        notes.of_visit(request.db, visit.id),
+    )
+    keeps = store.keeps(request.db, request, visit.supervision)
+    values: dict[str, Any] = {
+        "grouped": papers.by_site(visit, noted),
+        "late": [entry.id for entry in noted if notes.is_late(visit, entry)],
+        "done": get_action_summary(request.db, request, visits),
+        "writes": store.writes(request, visit),
+        "officials": view.ahead and notifications.officials_of(request.db, visit, request.now),
+    }
     files = FILES.panel(request, visit)
     files = files if keeps else replace(files, may_change=False, may_add=False, removed=())
     return render(
@@ -128,8 +124,7 @@ def one(request: PageRequest) -> Response:
 
 def act(request: PageRequest) -> Response:
     """Handle a button of a visit's page: change its state, notify, omit an entry, or undo."""
-    with request.site.office.connect() as connection:
-        visit = store.get_managed_visit(connection, request)
+    visit = store.get_managed_visit(request.db, request)
     name = request.form.get("act", "")
     if "undo" in request.form:
         return _undo(request, visit)
@@ -166,8 +161,7 @@ def _undo(request: PageRequest, visit: Visit) -> Response:
     """Undo the last action, and redirect to the visit, or to its supervision if it is gone."""
     undo_action(request, visits, entries, then=notifications.follow_undo)
     try:
-        with request.site.office.connect() as connection:
-            store.load_visit(connection, visit.id)
+        store.load_visit(request.db, visit.id)
     except UserError:  # it was its planning that was taken back
         return request.redirect(f"{permissions.PATH}/{visit.supervision}")
     return request.redirect(f"{PATH}/{visit.id}?done={submission_key(request)}")
@@ -175,6 +169,5 @@ def _undo(request: PageRequest, visit: Visit) -> Response:
 
 def paper(request: PageRequest) -> Response:
     """Send a visit's programme or record."""
-    with request.site.office.connect() as connection:
-        visit = store.get_visit(connection, request)
+    visit = store.get_visit(request.db, request)
     return papers.as_download(request, visit, papers.PROGRAMME, papers.RECORD)

@@ -12,7 +12,7 @@ from hub.meeting.kinds import Mark
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, first_day
 from office.convening.session_deadlines import is_regular_session
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.supervision.rules import COUNCIL, STANDING_COMMITTEE
 from office.supervision.year import rules
 from office.supervision.year.store import Programme
@@ -40,7 +40,7 @@ class LegalDays:
     def __init__(
         self, connection: Connection, schedule: Schedule, programmes: Mapping[str, Programme]
     ) -> None:
-        self._deadlines, self._programmes = Deadlines(connection), programmes
+        self._deadlines, self._programmes = load_deadlines(connection), programmes
         self._year = programmes[COUNCIL].year
         openings = regular_openings(schedule)
         self.adopting_session = rules.adopting_session(openings, self._year)

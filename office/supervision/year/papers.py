@@ -125,8 +125,7 @@ def _submission_text(programme: Programme) -> str:
 
 def programme_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the paper that adopts or submits the round that `key` names."""
-    with request.site.office.connect() as connection:
-        found = store.find_round(connection, key)
+    found = store.find_round(request.db, key)
     if found is None:
         return None
     programme, number = found
@@ -164,12 +163,11 @@ def _plan_row(line: Line) -> tuple[str, ...]:
 
 def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the one plan for the council's and Standing Committee's programmes."""
-    with request.site.office.connect() as connection:
-        found = store.find_round(connection, key)
-        if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
-            return None
-        standing = found[0]
-        both = store.load_programmes(connection, standing.year)[COUNCIL], standing
+    found = store.find_round(request.db, key)
+    if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
+        return None
+    standing = found[0]
+    both = store.load_programmes(request.db, standing.year)[COUNCIL], standing
     facts = [
         say("year.paper_cited", paper=each.citation("vi")) for each in both if 0 in each.adopted
     ]
@@ -192,12 +190,11 @@ def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
 def letter_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the letter that asks for opinions on both draft programmes."""
-    with request.site.office.connect() as connection:
-        found = store.find_round(connection, key)
-        if found is None or not found[0].is_for_council(found[1]):
-            return None
-        council = found[0]
-        both = council, store.load_programmes(connection, council.year)[STANDING_COMMITTEE]
+    found = store.find_round(request.db, key)
+    if found is None or not found[0].is_for_council(found[1]):
+        return None
+    council = found[0]
+    both = council, store.load_programmes(request.db, council.year)[STANDING_COMMITTEE]
     facts = [say("year.paper_letter", year=council.year)]
     for numeral, programme in zip(("I", "II"), both, strict=True):
         facts.append(f"{numeral}. {programme.body.name('vi').upper()}")

@@ -95,11 +95,9 @@ def edit(request: PageRequest) -> Response:
         return proposal.id
 
     if id := save_form(request, build_form, save):
-        with request.site.office.connect() as connection:
-            saved = get_or_404(connection, ProgrammeProposal, id)
+        saved = get_or_404(request.db, ProgrammeProposal, id)
         return request.redirect(f"{store.PROGRAMMES}/{saved.year}/{saved.programme}#proposal-{id}")
-    with request.site.office.connect() as connection:
-        programme, form = load(connection)[0], build_form(connection)
+    programme, form = load(request.db)[0], build_form(request.db)
     return render_form(request, form, "year/form.html", programme=programme, act="year.proposal")
 
 
@@ -176,8 +174,7 @@ def change(request: PageRequest) -> Response:
         action = typed.pop("change")  # a field named `action` would hide its form's address
         return operations.change_line(tx, *load(tx.connection), action=action, **typed)
 
-    with request.site.office.connect() as connection:
-        (programme, line), form = load(connection), build_form(connection)
+    (programme, line), form = load(request.db), build_form(request.db)
     if id := save_form(request, build_form, save):
         return request.redirect(f"{programme.path}#proposal-{id}")
     values = {"programme": programme, "act": "year.change", "about": line.proposal.title}
@@ -207,15 +204,14 @@ def own(request: PageRequest) -> Response:
         return request.redirect(store.OWN)
     mine = select(proposals).filter_by(person=person).where(proposals.c.year >= year)
     alone = supervisions.c.kind == DELEGATE, in_delegation(actor_of(request), "head")
-    with request.site.office.connect() as connection:
-        programmes = store.load_programmes(connection, year + 1)
-        statuses = load_statuses(connection, request.today, in_workspace(supervisions), *alone)
-        values = {
-            "rows": fetch_all(connection, ProgrammeProposal, mine.order_by(proposals.c.id.desc())),
-            "supervisions": [StatusText(language, status) for status in statuses],
-            "days": LegalDays(connection, request.site.sessions.schedule(), programmes),
-        }
-        form = build_form(connection)
+    programmes = store.load_programmes(request.db, year + 1)
+    statuses = load_statuses(request.db, request.today, in_workspace(supervisions), *alone)
+    values = {
+        "rows": fetch_all(request.db, ProgrammeProposal, mine.order_by(proposals.c.id.desc())),
+        "supervisions": [StatusText(language, status) for status in statuses],
+        "days": LegalDays(request.db, request.site.sessions.schedule(), programmes),
+    }
+    form = build_form(request.db)
     return render_form(request, form, "year/own.html", next_year=year + 1, **values)
 
 

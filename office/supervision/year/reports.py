@@ -233,19 +233,18 @@ def report_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
     Only that body reads it until it is issued. Then everybody inside the council does.
     """
-    with request.site.office.connect() as connection:
-        found = store.find_round(connection, key)
-        if found is None or found[1] > 12 or found[0].body.kind in (COUNCIL, DELEGATE):
-            return None
-        programme, month = found
-        keeps = programme.kept_by(actor_of(request))
-        subject = programme.subject("supervision_report", month)
-        if not (keeps or _is_issued(connection, subject)):
-            return None
-        lines = list(ReportWriter(connection, request, programme).of_period(month))
-        # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
-        former = ReportWriter(connection, request, programme, all_names=True).of_period(month)
-        former_lines = list(former) if stored_text(connection, subject) != StoredText() else []
+    found = store.find_round(request.db, key)
+    if found is None or found[1] > 12 or found[0].body.kind in (COUNCIL, DELEGATE):
+        return None
+    programme, month = found
+    keeps = programme.kept_by(actor_of(request))
+    subject = programme.subject("supervision_report", month)
+    if not (keeps or _is_issued(request.db, subject)):
+        return None
+    lines = list(ReportWriter(request.db, request, programme).of_period(month))
+    # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
+    former = ReportWriter(request.db, request, programme, all_names=True).of_period(month)
+    former_lines = list(former) if stored_text(request.db, subject) != StoredText() else []
     body = programme.body
     to = [say("year.paper_to_standing")] if body.unit else []
     values = {"by": body.name("vi"), "month": month, "year": programme.year}
@@ -271,15 +270,14 @@ def coordination_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
     Until it is issued, only those who keep the Standing Committee's programme get it.
     """
-    with request.site.office.connect() as connection:
-        found = store.find_round(connection, key)
-        if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
-            return None
-        programme = found[0]
-        keeps = programme.kept_by(actor_of(request))
-        if not (keeps or _is_issued(connection, programme.subject("coordination", 0))):
-            return None
-        facts = "\n".join(ReportWriter(connection, request, programme).of_coordination())
+    found = store.find_round(request.db, key)
+    if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
+        return None
+    programme = found[0]
+    keeps = programme.kept_by(actor_of(request))
+    if not (keeps or _is_issued(request.db, programme.subject("coordination", 0))):
+        return None
+    facts = "\n".join(ReportWriter(request.db, request, programme).of_coordination())
     return PaperDraft(
         type="report",
         title=say("year.heading_coordination", year=programme.year),

@@ -33,15 +33,14 @@ def today(request: PageRequest) -> list[Todo]:
     units = {post.unit for post in request.user.posts() if post.role in HEADS}
     if not (units or request.user.may(OFFICE)):
         return []
-    with request.site.office.connect() as connection:
-        duties = Duties(connection, request, units)
-        return [
-            *duties.programmes(),
-            *duties.returns(),
-            *duties.reports(),
-            *duties.coordination(),
-            *duties.changes(),
-        ]
+    duties = Duties(request.db, request, units)
+    return [
+        *duties.programmes(),
+        *duties.returns(),
+        *duties.reports(),
+        *duties.coordination(),
+        *duties.changes(),
+    ]
 
 
 class Duties:

@@ -32,17 +32,17 @@ from office.supervision.year.rules import RETURN_DAY, State, year_of
 from office.supervision.year.store import Programme
 
 
-def overview(connection: Connection, request: PageRequest, year: int) -> dict[str, Any]:
+def overview(request: PageRequest, year: int) -> dict[str, Any]:
     """Return the year's programmes and legal days. A group is listed once it has work."""
-    programmes = store.load_programmes(connection, year)
-    active = activity.active_units(connection, year_of(year))
+    programmes = store.load_programmes(request.db, year)
+    active = activity.active_units(request.db, year_of(year))
     return {
         "programmes": [
             programme
             for programme in programmes.values()
             if programme.body.kind != "group" or programme.body.unit in active
         ],
-        "days": LegalDays(connection, request.site.sessions.schedule(), programmes),
+        "days": LegalDays(request.db, request.site.sessions.schedule(), programmes),
     }
 
 
@@ -132,8 +132,7 @@ def record(request: PageRequest) -> Response:
         operations.adopt(tx, programme, programme.round, form.notation.data, form.day.data, None)
         return 1
 
-    with request.site.office.connect() as connection:
-        programme, form = _get_kept(connection, request), build_form(connection)
+    programme, form = _get_kept(request.db, request), build_form(request.db)
     if save_form(request, build_form, save):
         return request.redirect(programme.path)
     return render_form(
@@ -160,8 +159,7 @@ def unrecord(request: PageRequest) -> Response:
 
 def put_on_agenda(request: PageRequest) -> Response:
     """Take the council's programme to the chosen session."""
-    with request.site.office.connect() as connection:
-        programme = _get_kept(connection, request)
+    programme = _get_kept(request.db, request)
     try:
         agenda.file_draft(request, programme, parse_id(request.form.get("session", "")))
     except UserError as error:
@@ -171,8 +169,7 @@ def put_on_agenda(request: PageRequest) -> Response:
 
 def report_changes(request: PageRequest) -> Response:
     """Put the unreported changes of the council's programme on the next session's agenda."""
-    with request.site.office.connect() as connection:
-        programme = _get_kept(connection, request)
+    programme = _get_kept(request.db, request)
     try:
         agenda.report_changes(request, programme)
     except UserError as error:

@@ -42,8 +42,7 @@ def show_moment(request: PageRequest) -> Response:
 
     The journal is read only here, so that the task's own page stays fast.
     """
-    with request.site.office.connect() as connection:
-        task = get_requested_task(connection, request)
+    task = get_requested_task(request.db, request)
     if (place := place_in_record(task)) is None:
         raise UserError("detail.no_moment")
     context, account = get_session_by_number(request, place.id), account_for(request, place.id)

@@ -26,10 +26,9 @@ from office.tasks.store import PATH
 def form_page(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the form of the step in the address. A submitted one comes back with what was typed."""
     step = _get_step(request)
-    with request.site.office.connect() as connection:
-        target = load_target(connection, request, step)
-        form = step.form(connection, request, target)
-        review = review_of(connection, request, target.task)
+    target = load_target(request.db, request, step)
+    form = step.form(request.db, request, target)
+    review = review_of(request, target.task)
     if request.form:
         form.accepted()
     about = step.about.name if step.about is not None else ""

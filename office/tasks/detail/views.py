@@ -45,27 +45,26 @@ def one(request: PageRequest) -> Response:
         request.query.get("done", ""),
     )
     names = accounts.names(request.site.auth) | {HUB_ACTOR: text(language, "parts.the_system")}
-    with request.site.office.connect() as connection:
-        task = get_requested_task(connection, request)
-        query = select(tasks.c.id).where(tasks.c.id == task.id, assigned_to(actor_of(request)))
-        values = _decisions(connection, request, task) | {
-            "helping": [helper.body for helper in store.helpers_of(connection, task.id)],
-            "merged_words": merged_words_of(connection, task),
-            "story": list(task_history(connection, task.id, names, language)),
-            "taken": find_undoable_step(connection, done, person, task.id),
-            "escalation": (escalation := load_escalation(connection, task, request.today)),
-            "review": review_of(connection, request, task),
-            "urging": escalation.next,
-            "away": absence_warning(connection, language, task.unit, task.person, task.due),
-            "reach": describe_reach(connection, request, task),
-            "reminders": reminders_of(connection, task.id, request.today),
-            "giver_has_left": connection.scalar(
-                select(giver_has_left(request.today)).where(tasks.c.id == task.id)
-            ),
-            "person_has_left": _person_has_left(connection, task, request.today),
-            "works": connection.scalar(query) is not None,
-            "is_correctable": store.is_correctable(connection, task),
-        }
+    task = get_requested_task(request.db, request)
+    query = select(tasks.c.id).where(tasks.c.id == task.id, assigned_to(actor_of(request)))
+    values = _decisions(request, task) | {
+        "helping": [helper.body for helper in store.helpers_of(request.db, task.id)],
+        "merged_words": merged_words_of(request.db, task),
+        "story": list(task_history(request.db, task.id, names, language)),
+        "taken": find_undoable_step(request.db, done, person, task.id),
+        "escalation": (escalation := load_escalation(request.db, task, request.today)),
+        "review": review_of(request, task),
+        "urging": escalation.next,
+        "away": absence_warning(request.db, language, task.unit, task.person, task.due),
+        "reach": describe_reach(request, task),
+        "reminders": reminders_of(request.db, task.id, request.today),
+        "giver_has_left": request.db.scalar(
+            select(giver_has_left(request.today)).where(tasks.c.id == task.id)
+        ),
+        "person_has_left": _person_has_left(request.db, task, request.today),
+        "works": request.db.scalar(query) is not None,
+        "is_correctable": store.is_correctable(request.db, task),
+    }
     values |= {
         "task": task,
         "sections": load_sections(request, Slot.TASK_ORIGIN, task.subject),
@@ -94,7 +93,7 @@ def _person_has_left(connection: Connection, task: Task, today: date) -> bool:
     return bool(connection.scalar(select(gone)))
 
 
-def _decisions(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
+def _decisions(request: PageRequest, task: Task) -> dict[str, Any]:
     """Return the page's values for the task's reports and its requests for more time.
 
     They include which of these await the user's decision, the decisions `offered` on an open
@@ -103,10 +102,10 @@ def _decisions(connection: Connection, request: PageRequest, task: Task) -> dict
     sent = select(reports).filter_by(task=task.id).where(reports.c.state != ReportState.DRAFT)
     query = select(extensions).filter_by(task=task.id).order_by(extensions.c.id.desc())
     newest = sent.order_by(reports.c.day.desc(), reports.c.id.desc())
-    handed_in = fetch_all(connection, TaskReport, newest)
-    requests = fetch_all(connection, TaskExtension, query)
+    handed_in = fetch_all(request.db, TaskReport, newest)
+    requests = fetch_all(request.db, TaskExtension, query)
     undecided = next((row for row in requests if row.state in UNDECIDED), None)
-    decides = may_decide(connection, actor_of(request), task, request.today)
+    decides = may_decide(request.db, actor_of(request), task, request.today)
     leads = decides and may(actor_of(request), DECIDE_REFERRED, task)
     rights = {"decides": decides, "leads": leads}
     offered = rules.extension_steps(undecided.state, task.source, **rights) if undecided else ()
@@ -115,9 +114,9 @@ def _decisions(connection: Connection, request: PageRequest, task: Task) -> dict
     ]
     return {
         "reports": handed_in,
-        "files": evidence_of(connection, [row.id for row in handed_in]),
+        "files": evidence_of(request.db, [row.id for row in handed_in]),
         "requests": requests,
-        "letters": LETTERS.of(connection, [row.id for row in requests]),
+        "letters": LETTERS.of(request.db, [row.id for row in requests]),
         "request": undecided,
         "offered": offered,
         "erased": task.title in erased_titles(),

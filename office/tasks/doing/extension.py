@@ -21,9 +21,8 @@ from office.tasks.tables import extensions
 
 def page(request: PageRequest) -> Response:
     """Show the form that asks for more time, or send the request."""
-    with request.site.office.connect() as connection:
-        who = get_reports(request, connection).who
-        waiting = task_extensions.undecided(connection, who.role.task.id)
+    who = get_reports(request, request.db).who
+    waiting = task_extensions.undecided(request.db, who.role.task.id)
     form, error = ExtensionForm(request.user.language, request.form or None), None
     if not who.on_paper:
         del form["day"]

@@ -29,27 +29,26 @@ from office.tasks.rules import OPEN
 from office.tasks.tables import Task, helpers, tasks
 
 
-def describe_reach(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
+def describe_reach(request: PageRequest, task: Task) -> dict[str, Any]:
     """Return how the lead hears of a task: its accounts, its links and the last mail to each."""
-    deliveries = LINK_PANEL.deliveries(connection, task.id, task.body, request.now)
-    people = people_of_lead(connection, task, request.now)
-    names = locked_out(connection, request.site, people)
+    deliveries = LINK_PANEL.deliveries(request.db, task.id, task.body, request.now)
+    people = people_of_lead(request.db, task, request.now)
+    names = locked_out(request.db, request.site, people)
     return deliveries | {"accounts": len(people), "locked_out": names}
 
 
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     """Show a task's links. `links` replaces the panel's values, as after a submitted form."""
     links = links or LINK_PANEL.context(request)
-    with request.site.office.connect() as connection:
-        task = _get_task_for_body(connection, request)
-        bodies = [store.get_task(connection, task.id).body]
-        bodies += [helper.body for helper in store.helpers_of(connection, task.id)]
-        context = {
-            "task": task,
-            "links": links,
-            "bodies": bodies,
-            "reach": describe_reach(connection, request, task),
-        }
+    task = _get_task_for_body(request.db, request)
+    bodies = [store.get_task(request.db, task.id).body]
+    bodies += [helper.body for helper in store.helpers_of(request.db, task.id)]
+    context = {
+        "task": task,
+        "links": links,
+        "bodies": bodies,
+        "reach": describe_reach(request, task),
+    }
     return render(request, "doing/link.html", form=links["form"], **context)
 
 

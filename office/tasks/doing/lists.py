@@ -133,8 +133,7 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
     result = (
         result.where(assigned_to(actor_of(request)), *near).order_by(T.id.desc()).limit(MAX_HITS)
     )
-    with request.site.office.connect() as connection:
-        rows = connection.execute(result).all()
+    rows = request.db.execute(result).all()
     hits = (
         Hit(row.title, f"{WORK}/{row.id}", joined(row.code, row.source_title), day=row.given_on)
         for row in rows
@@ -148,8 +147,7 @@ def todos(request: PageRequest) -> Iterator[Todo]:
     if not may_see(request.site, request.user, OWN):
         return
     language = request.user.language
-    with request.site.office.connect() as connection:
-        owed = own_tasks(connection, request, "owed")
+    owed = own_tasks(request, "owed")
     for task in owed[:NAMED]:
         yield Todo(
             title=gist(task.title),
@@ -164,10 +162,10 @@ def todos(request: PageRequest) -> Iterator[Todo]:
         yield Todo(title=title, path=OWN, act=action, due=rest[0].due)
 
 
-def own_tasks(connection: Connection, request: PageRequest, view: str) -> Sequence[Task]:
+def own_tasks(request: PageRequest, view: str) -> Sequence[Task]:
     """Return the user's tasks in one of the views of `views_of`."""
     actor = own_actor(request)
     query = TASKS.where(assigned_to(actor), views_of(actor)[view])
     if view == "finished":
         query = query.order_by(tasks.c.due.desc()).limit(FINISHED_SHOWN)
-    return fetch_all(connection, Task, query.order_by(tasks.c.due, tasks.c.id))
+    return fetch_all(request.db, Task, query.order_by(tasks.c.due, tasks.c.id))

@@ -8,8 +8,5 @@ from office.tasks.doing.lists import own_tasks
 
 
 def index(request: PageRequest) -> Response:
-    with request.site.office.connect() as connection:
-        lists = {
-            view: own_tasks(connection, request, view) for view in ("owed", "waiting", "finished")
-        }
+    lists = {view: own_tasks(request, view) for view in ("owed", "waiting", "finished")}
     return render(request, "doing/own.html", lists=lists, today=request.today)

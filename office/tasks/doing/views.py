@@ -40,13 +40,12 @@ from office.tasks.tables import extensions, reports
 
 def asking_paper(request: PageRequest) -> Response:
     """Send the issued paper that asks for the work, or its correction."""
-    with request.site.office.connect() as connection:
-        role = get_reports(request, connection).who.role
-        if role.lost or role.task.status == Status.WITHDRAWN:
-            raise NotFound
-        asking = outgoing.c.id == role.task.paper, outgoing.c.state == State.ISSUED
-        [first] = truthy_or_404(load_editions(connection, *asking, *not_withheld()))
-        paper = first.current
+    role = get_reports(request, request.db).who.role
+    if role.lost or role.task.status == Status.WITHDRAWN:
+        raise NotFound
+    asking = outgoing.c.id == role.task.paper, outgoing.c.state == State.ISSUED
+    [first] = truthy_or_404(load_editions(request.db, *asking, *not_withheld()))
+    paper = first.current
     return send_outbound(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
 
 
@@ -58,18 +57,15 @@ def page(
     late: bool = False,
 ) -> Response:
     """Show a task with the form of its report. `late` says that the task takes no more reports."""
-    with request.site.office.connect() as connection:
-        written = get_reports(request, connection)
-        role, task = written.who.role, written.who.role.task
-        sees_escalation = role.leads and not (role.lost or written.who.on_paper)
-        values = {
-            "in_grace": role.lost and just_ended(connection, role, request.now),
-            "helping": () if role.lost else store.helpers_of(connection, task.id),
-            "merged_words": [] if role.lost else merged_words_of(connection, task),
-            "escalation": load_for_lead(connection, task, request.today)
-            if sees_escalation
-            else None,
-        }
+    written = get_reports(request, request.db)
+    role, task = written.who.role, written.who.role.task
+    sees_escalation = role.leads and not (role.lost or written.who.on_paper)
+    values = {
+        "in_grace": role.lost and just_ended(request.db, role, request.now),
+        "helping": () if role.lost else store.helpers_of(request.db, task.id),
+        "merged_words": [] if role.lost else merged_words_of(request.db, task),
+        "escalation": load_for_lead(request.db, task, request.today) if sees_escalation else None,
+    }
     form, language = form or written.form(), request.user.language
     if refusal and not form.errors:
         form.validate()  # or what no field can read would be shown as empty
@@ -90,8 +86,7 @@ def page(
 
 def save(request: PageRequest) -> Response:
     """Keep the files and the draft, and send it if that was asked."""
-    with request.site.office.connect() as connection:
-        before = get_reports(request, connection)
+    before = get_reports(request, request.db)
     try:
         uploads, upload_error = EVIDENCE.keep_uploads(
             request, before.draft.id if before.draft else 0
@@ -168,8 +163,7 @@ def _hand_in(tx: Change, written: TaskReports, uploads: StoredFiles) -> tuple[No
 
 def undo(request: PageRequest) -> Response:
     """Take back one's own report or request, unless somebody has gone on with it."""
-    with request.site.office.connect() as connection:
-        acting_user = get_visitor(request, connection).by
+    acting_user = get_visitor(request, request.db).by
     with change(request.site.office, acting_user, request.now) as tx:
         written, asked = get_reports(request, tx.connection), parse_id(request.form.get("undo", ""))
         who, done = written.who, revisions(tx.connection, asked)
@@ -192,17 +186,15 @@ def _is_sending(revision: Revision, task: int) -> bool:
 
 def file(request: PageRequest) -> Response:
     """Send a file of one of the reports or requests that the visitor may read."""
-    with request.site.office.connect() as connection:
-        written = get_reports(request, connection)
+    written = get_reports(request, request.db)
     return send_attachment(request, [*written.files, *written.letters])
 
 
 def sent_file(request: PageRequest) -> Response:
     """Hand the council the evidence of any report or request that was sent."""
-    with request.site.office.connect() as connection:
-        task = get_readable(connection, actor_of(request), parse_id(request.path["id"]))
-        sent = select(reports.c.id).filter_by(task=task.id)
-        ids = connection.scalars(sent.where(reports.c.state != ReportState.DRAFT)).all()
-        asked = connection.scalars(select(extensions.c.id).filter_by(task=task.id)).all()
-        rows = [*EVIDENCE.of(connection, ids), *LETTERS.of(connection, asked)]
+    task = get_readable(request.db, actor_of(request), parse_id(request.path["id"]))
+    sent = select(reports.c.id).filter_by(task=task.id)
+    ids = request.db.scalars(sent.where(reports.c.state != ReportState.DRAFT)).all()
+    asked = request.db.scalars(select(extensions.c.id).filter_by(task=task.id)).all()
+    rows = [*EVIDENCE.of(request.db, ids), *LETTERS.of(request.db, asked)]
     return send_attachment(request, rows)

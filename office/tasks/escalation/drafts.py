@@ -41,22 +41,21 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     Until the paper is issued, those who may not write it get None too.
     """
     subject, actor = f"escalation:{key}", actor_of(request)
-    with request.site.office.connect() as connection:
-        if (task := find_task(connection, PartKey.parse(key).id, readable(actor))) is None:
-            return None
-        escalation = load_escalation(connection, task, request.today)
-        step = next((step for step in reversed(escalation.papers) if step.subject == subject), None)
-        rungs = (rung for rung in RUNGS if escalation.next_subject(rung) == subject)
-        rung = step.rung if step else next(rungs, None)
-        may_edit = may(actor, GIVE, task)
-        is_issued = step is not None and step.state == State.ISSUED
-        if rung is None or not (may_edit or is_issued):
-            return None
-        words, council = WORDING.read(connection), request.site.council()
-        body = step.body if step else task.body
-        to = addressee_of(words, rung, body, council)
-        proposed = proposed_text(connection, escalation.before(step), rung, to, council)
-        quoted = quoted_values(connection, escalation.before(step))
+    if (task := find_task(request.db, PartKey.parse(key).id, readable(actor))) is None:
+        return None
+    escalation = load_escalation(request.db, task, request.today)
+    step = next((step for step in reversed(escalation.papers) if step.subject == subject), None)
+    rungs = (rung for rung in RUNGS if escalation.next_subject(rung) == subject)
+    rung = step.rung if step else next(rungs, None)
+    may_edit = may(actor, GIVE, task)
+    is_issued = step is not None and step.state == State.ISSUED
+    if rung is None or not (may_edit or is_issued):
+        return None
+    words, council = WORDING.read(request.db), request.site.council()
+    body = step.body if step else task.body
+    to = addressee_of(words, rung, body, council)
+    proposed = proposed_text(request.db, escalation.before(step), rung, to, council)
+    quoted = quoted_values(request.db, escalation.before(step))
     standing = step if step and step.state in STANDING else None
     is_obsolete = step is not None and step.state in UNISSUED and escalation.is_outdated(step)
     signers, language = usual_signers(request, words), request.user.language

@@ -33,8 +33,7 @@ def _get_lead(request: PageRequest, connection: Connection) -> tuple[TaskVisitor
 
 def page(request: PageRequest) -> Response:
     """Show the lead its explanations, or save the one that it has sent."""
-    with request.site.office.connect() as connection:
-        who, escalation = _get_lead(request, connection)
+    who, escalation = _get_lead(request, request.db)
     form, error = ExplainForm(request.user.language, request.form or None), None
     try:
         if request.form and form.accepted():
@@ -56,9 +55,8 @@ def _give(request: PageRequest, who: TaskVisitor, text: str, notation: str) -> N
 
 def paper(request: PageRequest) -> Response:
     """Send the lead a step's issued paper, or its correction."""
-    with request.site.office.connect() as connection:
-        escalation = _get_lead(request, connection)[1]
-        step = get_step(request, escalation)
-        edition = or_404(get_edition(connection, step.paper or 0)).current
+    escalation = _get_lead(request, request.db)[1]
+    step = get_step(request, escalation)
+    edition = or_404(get_edition(request.db, step.paper or 0)).current
     name = f"{say(f'escalation.rung_{step.rung}')} {escalation.task.code}.pdf"
     return send_outbound(request, or_404(edition.pdf), name)

@@ -107,11 +107,10 @@ def every(request: PageRequest) -> Response:
     listed = TASKS.where(conditions[view], whose, in_workspace(tasks)).order_by(
         tasks.c.due, tasks.c.id
     )
-    with request.site.office.connect() as connection:
-        counts = _counts(connection, conditions, whose)
-        paginator = Paginator(request, counts[view], PAGE, first=0)
-        rows = fetch_all(connection, Task, listed.limit(PAGE).offset(paginator.offset))
-        escalations = load_escalations(connection, rows, day)
+    counts = _counts(request.db, conditions, whose)
+    paginator = Paginator(request, counts[view], PAGE, first=0)
+    rows = fetch_all(request.db, Task, listed.limit(PAGE).offset(paginator.offset))
+    escalations = load_escalations(request.db, rows, day)
     values = {"escalations": escalations, "counts": counts, "view": view, "mine": mine}
     givable = {task.id for task in rows if may(actor, GIVE, task)}
     return render(request, "escalation/every.html", paginator=paginator, givable=givable, **values)
@@ -123,10 +122,9 @@ def today(request: PageRequest) -> Iterator[Todo]:
     conditions = {
         value: condition for value, condition in views(request.today).items() if value != "all"
     }
-    with request.site.office.connect() as connection:
-        owed = connection.execute(_own_owed(led_by(actor))).all()
-        giving = may(actor, GIVE, None)
-        counts = _counts(connection, conditions, decidable(actor, request.today)) if giving else {}
+    owed = request.db.execute(_own_owed(led_by(actor))).all()
+    giving = may(actor, GIVE, None)
+    counts = _counts(request.db, conditions, decidable(actor, request.today)) if giving else {}
     for row in owed:
         title, action = (
             text(language, "escalation.todo_explain", code=row.code),

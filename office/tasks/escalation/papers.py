@@ -20,8 +20,7 @@ from office.tasks.escalation.views import get_escalation, get_rung
 
 
 def _get_escalation(request: PageRequest) -> Escalation:
-    with request.site.office.connect() as connection:
-        return get_escalation(connection, request)
+    return get_escalation(request.db, request)
 
 
 def begin(request: PageRequest) -> Response:
@@ -42,8 +41,7 @@ def paper(request: PageRequest) -> Response:
 
 def wording(request: PageRequest) -> Response:
     """Show or save the templates of the steps' papers."""
-    with request.site.office.connect() as connection:
-        stored = WORDING.read(connection)
+    stored = WORDING.read(request.db)
     form = WordingForm(request.user.language, request.form or None, stored)
     if request.form and form.accepted():
         with change(request.site.office, request.acting_user, request.now) as tx:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from sqlalchemy import Connection
 
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.tables.cells import format_value
@@ -83,7 +83,7 @@ def proposed_text(
 def _values(connection: Connection, escalation: Escalation) -> dict[str, str]:
     """Return the values for a template's slots that come from the task and its steps."""
     task = escalation.task
-    rule = Deadlines(connection).due(ANSWER_LIMIT, escalation.today).rule
+    rule = load_deadlines(connection).due(ANSWER_LIMIT, escalation.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
     status = status_on(task, escalation.today)
     title = task.title.rstrip(".").replace("“", "\u2018").replace("”", "\u2019")

@@ -14,7 +14,7 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines, describe_deadline
+from office.deadlines.calculator import describe_deadline, load_deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
 from office.kit.changes import Change
 from office.kit.formats import parse_id
@@ -48,13 +48,12 @@ def get_rung(request: PageRequest) -> Rung:
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show a task's steps and explanations."""
     actor, form = actor_of(request), VerdictForm(request.user.language, request.form or None)
-    with request.site.office.connect() as connection:
-        escalation = get_escalation(connection, request)
-        may_judge = decides(connection, actor, escalation.task, request.today)
-        done = (
-            get_action_summary(connection, request, steps),
-            get_action_summary(connection, request, explanations),
-        )
+    escalation = get_escalation(request.db, request)
+    may_judge = decides(request.db, actor, escalation.task, request.today)
+    done = (
+        get_action_summary(request.db, request, steps),
+        get_action_summary(request.db, request, explanations),
+    )
     rights = {
         "may_give": may(actor, GIVE, escalation.task),
         "may_judge": may_judge,
@@ -121,8 +120,7 @@ def enter_step(request: PageRequest) -> Response:
 def ask_why(request: PageRequest) -> Response:
     """Show or save the form that asks the lead to explain its delay."""
     language, today = request.user.language, request.today
-    with request.site.office.connect() as connection:
-        deadlines = Deadlines(connection)
+    deadlines = load_deadlines(request.db)
     about = [
         f"{text(language, f'escalation.limit_{code}')}: "
         f"{describe_deadline(language, due)} ({due.rule.basis})"
@@ -181,7 +179,6 @@ def _handle_form(
             return _redirect_back(request)
     except UserError as refused:
         error = refused
-    with request.site.office.connect() as connection:
-        form, escalation = read(connection), get_escalation(connection, request)
+    form, escalation = read(request.db), get_escalation(request.db, request)
     values = {"escalation": escalation, "name": name, "about": about, "refusal": error}
     return render_form(request, form, "escalation/form.html", **values)

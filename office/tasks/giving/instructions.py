@@ -30,8 +30,7 @@ def page(request: PageRequest) -> Response:
     id = parse_id(request.query.get("instruction", ""))
     if request.form and (subject := run_idempotent(request, lambda tx: _save(tx, request, id))):
         return request.redirect(address_of(subject))
-    with request.site.office.connect() as connection:
-        form = _form(connection, request, id)
+    form = _form(request.db, request, id)
     if request.form:
         form.accepted()
     action = f"{NEW}?instruction={id}" if id else NEW

@@ -71,15 +71,13 @@ def assigned_tasks_for(
 
     With `in_parts` the subject is a whole resolution, whose articles have the tasks.
     """
-    with request.site.office.connect() as connection:
-        offered = [
-            passage.origin.subject
-            for passage in passages_of(connection, subject, actor_of(request))
-        ]
-        condition = tasks.c.subject == subject
-        if in_parts:
-            condition = tasks.c.subject.startswith(f"{subject}:", autoescape=True)
-        parts = parts_of(connection, request, offered, condition)
+    offered = [
+        passage.origin.subject for passage in passages_of(request.db, subject, actor_of(request))
+    ]
+    condition = tasks.c.subject == subject
+    if in_parts:
+        condition = tasks.c.subject.startswith(f"{subject}:", autoescape=True)
+    parts = parts_of(request, offered, condition)
     whole = any(part.address for part in parts.values())
     return AssignedTasks(parts, address_of(subject) if whole else "", request.today)
 
@@ -91,7 +89,7 @@ def tasks_of_paper(request: PageRequest, subject: str) -> AssignedTasks | None:
 
 
 def parts_of(
-    connection: Connection, request: PageRequest, offered: list[str], condition: ColumnElement[bool]
+    request: PageRequest, offered: list[str], condition: ColumnElement[bool]
 ) -> dict[str, Part]:
     """Group the tasks that meet a condition by the last part of their subject.
 
@@ -102,9 +100,9 @@ def parts_of(
     offered = offered if request.user.may(GIVE.allowed) else []
     counted = select(drafts.c.subject, func.count()).group_by(drafts.c.subject)
     counted = counted.where(drafts.c.subject.in_(offered), drafts.c.state == State.OPEN)
-    held = {row[0]: row[1] for row in connection.execute(counted)}
+    held = {row[0]: row[1] for row in request.db.execute(counted)}
     parts = {value: Part(address_of(value), [], held.get(value, 0)) for value in offered}
-    for task in fetch_all(connection, Task, TASKS.where(condition, COUNTED).order_by("id")):
+    for task in fetch_all(request.db, Task, TASKS.where(condition, COUNTED).order_by("id")):
         parts.setdefault(task.subject, Part("", [], 0)).tasks.append(task)
     return {subject.rpartition(":")[2]: part for subject, part in parts.items()}
 
@@ -119,12 +117,11 @@ def _drafts_by_subject(person: str) -> Select[str, int, str]:
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each subject in which the user has lines that are not yet given."""
-    with request.site.office.connect() as connection:
-        held = connection.execute(_drafts_by_subject(request.session.person)).all()
-        finders = implementations_of(SUBJECT_WORKSPACE) if serves_delegation(request) else ()
-        here = current_workspace()
-        own = (row for row in held if all(of(connection, row.subject) == here for of in finders))
-        rows = list(islice(own, MOST_TODOS))
+    held = request.db.execute(_drafts_by_subject(request.session.person)).all()
+    finders = implementations_of(SUBJECT_WORKSPACE) if serves_delegation(request) else ()
+    here = current_workspace()
+    own = (row for row in held if all(of(request.db, row.subject) == here for of in finders))
+    rows = list(islice(own, MOST_TODOS))
     for subject, count, detail in rows:
         title, action = (
             text(request.user.language, f"giving.todo_{value}", count=count)

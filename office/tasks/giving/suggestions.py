@@ -12,7 +12,7 @@ from typing import NamedTuple
 from msgspec import Struct
 from sqlalchemy import Connection
 
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.tables.cells import format_value
 from office.paperwork.drafts import say
 from office.tasks.giving.bodies import Bodies
@@ -58,7 +58,7 @@ class Proposer:
 
     def __init__(self, connection: Connection, today: date) -> None:
         self.today, self.bodies = today, Bodies(connection, today)
-        self._deadlines = Deadlines(connection)
+        self._deadlines = load_deadlines(connection)
 
     def read(self, passage: Passage) -> Iterator[tuple[Paragraph, list[Proposal]]]:
         """Yield each paragraph of a passage with the proposals for its pieces."""

@@ -30,16 +30,15 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the sheet of the subject in the query, or without one the form of an instruction."""
     if not (subject := request.query.get("subject", "")):
         return instructions.page(request)
-    with request.site.office.connect() as connection:
-        sheet = _sheet(connection, request)
-        if sheet is None:
-            held = len(_held_line_ids(connection, request))
-            return render(request, "giving/gone.html", 400, count=held, address=address_of(subject))
-        values = _editor(connection, request, sheet) | _warnings(connection, request, sheet)
-        values |= {
-            "done": get_action_summary(connection, request, tasks),
-            "address": address_of(subject),
-        }
+    sheet = _sheet(request.db, request)
+    if sheet is None:
+        held = len(_held_line_ids(request.db, request))
+        return render(request, "giving/gone.html", 400, count=held, address=address_of(subject))
+    values = _editor(request, sheet) | _warnings(request, sheet)
+    values |= {
+        "done": get_action_summary(request.db, request, tasks),
+        "address": address_of(subject),
+    }
     values |= {"sheet": sheet, "subject": subject, "today": request.today, "refusal": refusal}
     return render(request, "giving/sheet.html", **values)
 
@@ -124,10 +123,10 @@ def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
     return list(connection.scalars(query)) if subject.isprintable() else []
 
 
-def _editor(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[str, object]:
+def _editor(request: PageRequest, sheet: Sheet) -> dict[str, object]:
     """Return the page's values for the current line: the edited one, or the first held back."""
     edited = line_form.line_of(sheet, request.query.get("line", ""))
-    form = line_form.form_of(connection, request, sheet, edited) if edited else None
+    form = line_form.form_of(request.db, request, sheet, edited) if edited else None
     if form and request.form.get("act") == "save":
         form.accepted()
     current = edited or next(iter(sheet.held), None)
@@ -137,13 +136,13 @@ def _editor(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[
     return {"edited": edited, "form": form, "current": current, "likely": likely}
 
 
-def _warnings(connection: Connection, request: PageRequest, sheet: Sheet) -> dict[str, object]:
+def _warnings(request: PageRequest, sheet: Sheet) -> dict[str, object]:
     """Return the page's values that say which leads are away, unreachable or cannot sign in."""
     directory, language = sheet.proposer.bodies.directory, request.user.language
     units = {line.draft.lead: directory.body(line.draft.lead)["unit"] for line in sheet.open}
     wanted = {(line.draft.lead, line.draft.person, line.draft.due) for line in sheet.ready}
     absences = {
-        (lead, person, due): absence_warning(connection, language, units[lead], person, due)
+        (lead, person, due): absence_warning(request.db, language, units[lead], person, due)
         for lead, person, due in wanted
         if due
     }
@@ -152,14 +151,14 @@ def _warnings(connection: Connection, request: PageRequest, sheet: Sheet) -> dic
     unreachable = {
         (lead, person)
         for lead, person, _ in wanted
-        if not is_reachable(connection, lead, NamedLead(units[lead], person), request.now)
+        if not is_reachable(request.db, lead, NamedLead(units[lead], person), request.now)
     }
     recipients = {
-        (lead, person): people_of_lead(connection, NamedLead(units[lead], person), request.now)
+        (lead, person): people_of_lead(request.db, NamedLead(units[lead], person), request.now)
         for lead, person, _ in wanted
     }
     shut_out = {
-        key for key, people in recipients.items() if locked_out(connection, request.site, people)
+        key for key, people in recipients.items() if locked_out(request.db, request.site, people)
     }
     return {
         "units": units,

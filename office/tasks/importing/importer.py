@@ -28,9 +28,8 @@ class TaskImporter(Importer):
     def reader(self, request: PageRequest) -> TaskReader:
         """Return the reader of a file, which knows the stored tasks and so can find duplicates."""
         query = select(*tasks.c["subject", "code", "title", "body"])
-        with request.site.office.connect() as connection:
-            stored = connection.execute(query.where(readable(actor_of(request)), COUNTED)).all()
-            directory = Directory(connection)
+        stored = request.db.execute(query.where(readable(actor_of(request)), COUNTED)).all()
+        directory = Directory(request.db)
         subjects = {task.subject for task in stored}
         codes = {likeness_of(task.title, task.body): task.code for task in stored}
         spellings = Spellings(directory, bodies=tuple(sorted({task.body for task in stored})))

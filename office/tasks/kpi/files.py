@@ -37,12 +37,11 @@ def as_file(request: PageRequest) -> Response:
     kind, language = request.query.get("kind", "pdf"), request.user.language
     if kind not in ("pdf", "xlsx"):
         raise NotFound
-    with request.site.office.connect() as connection:
-        figures = figures_of(connection, request)
-        totals = {measure: figures.total(measure) for measure in MEASURES}
-        sheets = _sheets(figures, totals, targets_of(connection, figures.period.year, language))
-        unfit = figures.unfit()
-        sheets |= _missed(request, figures) if kind == "xlsx" else {}
+    figures = figures_of(request)
+    totals = {measure: figures.total(measure) for measure in MEASURES}
+    sheets = _sheets(figures, totals, targets_of(request.db, figures.period.year, language))
+    unfit = figures.unfit()
+    sheets |= _missed(request, figures) if kind == "xlsx" else {}
     note = note_of(request) + (f". {text(language, 'kpi.unfit', count=unfit)}" if unfit else "")
     if kind == "xlsx":
         note = f"{note} {paper_mark(request.site.at_hand(), language)}".strip()

@@ -13,7 +13,7 @@ from sqlalchemy import Connection, exists, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.documents.access import of_withdrawn_business
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.rules import Kind, State
@@ -100,7 +100,7 @@ class Papers:
         """Yield a line for each of the year's resolutions, met if it was published in time."""
         query = select(stages.c.resolution, stages.c.day).filter_by(stage=Stage.PUBLISHED)
         days = {row.resolution: row.day for row in self.connection.execute(query)}
-        deadlines = Deadlines(self.connection)
+        deadlines = load_deadlines(self.connection)
         for life in lives_of(self.connection, Effects(self.connection)):
             issued, done = life.issued, days.get(life.key)
             if not (issued and issued.day.year == period.year and (life.subject or done)):
@@ -121,7 +121,7 @@ class Papers:
         reports = reports.where(documents.c.session.in_(self.sessions), ~_SECRET)
         reports = reports.where(documents.c.kind == Kind.VERIFICATION).group_by(*facts)
         condition = func.count().filter(versions.c.state != State.WITHDRAWN) > 0
-        deadlines = Deadlines(self.connection)
+        deadlines = load_deadlines(self.connection)
         for row in self.connection.execute(reports.having(condition).order_by(documents.c.id)):
             day = self.sessions[row.session].day
             due = deadlines.as_on(day).before("verification_report", day).day

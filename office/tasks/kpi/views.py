@@ -6,7 +6,7 @@ A measure is one performance indicator, counted as a `part` that met it out of a
 from datetime import date
 from functools import partial
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -48,8 +48,8 @@ class EntryForm(Form):
             raise Invalid(field, "kpi.entry_future")
 
 
-def figures_of(connection: Connection, request: PageRequest) -> Figures:
-    return Figures(connection, _period(request), request.today, request.user.language)
+def figures_of(request: PageRequest) -> Figures:
+    return Figures(request.db, _period(request), request.today, request.user.language)
 
 
 def format_period(language: str, period: Period) -> str:
@@ -66,24 +66,22 @@ def note_of(request: PageRequest) -> str:
 
 def sheet(request: PageRequest) -> Response:
     """Show every measure beside its target."""
-    with request.site.office.connect() as connection:
-        figures = figures_of(connection, request)
-        totals, unfit = {measure: figures.total(measure) for measure in MEASURES}, figures.unfit()
-        goals = targets_of(connection, figures.period.year, request.user.language)
+    figures = figures_of(request)
+    totals, unfit = {measure: figures.total(measure) for measure in MEASURES}, figures.unfit()
+    goals = targets_of(request.db, figures.period.year, request.user.language)
     return _render_page(request, "kpi/sheet.html", totals=totals, targets=goals, unfit=unfit)
 
 
 def one(request: PageRequest) -> Response:
     """Show one measure, by quarter and line by line."""
     measure = _measure(request)
-    with request.site.office.connect() as connection:
-        figures = figures_of(connection, request)
-        lines = figures.lines(measure)
-        counted: dict[str, object] = {"total": figures.sum_of(measure, lines), "lines": lines}
-        quarters, done = figures.quarters(measure), get_action_summary(connection, request, targets)
-        target = targets_of(connection, figures.period.year, request.user.language)[measure]
-        rows = load_entries(connection, measure, figures.period) if measure in ENTERED else ()
-        counted |= {"entered": rows, "done_entry": get_action_summary(connection, request, entries)}
+    figures = figures_of(request)
+    lines = figures.lines(measure)
+    counted: dict[str, object] = {"total": figures.sum_of(measure, lines), "lines": lines}
+    quarters, done = figures.quarters(measure), get_action_summary(request.db, request, targets)
+    target = targets_of(request.db, figures.period.year, request.user.language)[measure]
+    rows = load_entries(request.db, measure, figures.period) if measure in ENTERED else ()
+    counted |= {"entered": rows, "done_entry": get_action_summary(request.db, request, entries)}
     values = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
     return _render_page(request, "kpi/measure.html", by_quarter=quarters, **counted, **values)
 
@@ -94,8 +92,7 @@ def set_target(request: PageRequest) -> Response:
     if "undo" in request.form:
         undo_action(request, targets, entries)
         return request.redirect(f"{PATH}/{measure}?period={period}&done={submission_key(request)}")
-    with request.site.office.connect() as connection:
-        stored = targets_of(connection, period.year, language)[measure]._asdict()
+    stored = targets_of(request.db, period.year, language)[measure]._asdict()
     form = TargetForm(language, request.form or None, stored)
 
     def save(tx: Change) -> bool:

@@ -68,31 +68,30 @@ class AbsenceForm(DatedForm):
 def page(request: PageRequest) -> Response:
     """Show one's own and one's colleagues' absences, and the deadlines that fall into them."""
     actor, today = actor_of(request), request.today
-    with request.site.office.connect() as connection:
-        form = AbsenceForm(connection, request)
-        if request.form:
-            form.accepted()
-        near = people_in_units(
-            connection, unit.c.id.in_([entry.unit for entry in actor.posts]), request.now
-        )
-        coming = select(absences).where(A.person.in_([actor.person, *near]), A.last_day >= today)
-        rows = fetch_all(connection, Absence, coming.order_by(A.first_day, A.id))
-        query = clashes(actor.person, today, today + YEAR).order_by(tasks.c.due, tasks.c.id)
-        values = {
-            "absences": [
-                (
-                    absence,
-                    stands_in(connection, absence, max(today, absence.first_day)),
-                    leave.overlapping(
-                        connection, absence.deputy, max(today, absence.first_day), absence.last_day
-                    ),
-                )
-                for absence in rows
-            ],
-            "clashes": fetch_all(connection, Clash, query.limit(LISTED)),
-            "done": get_action_summary(connection, request, absences),
-            "sets_days": any(may(actor, SET_DAYS, {"id": value}) for value in _units(request)),
-        }
+    form = AbsenceForm(request.db, request)
+    if request.form:
+        form.accepted()
+    near = people_in_units(
+        request.db, unit.c.id.in_([entry.unit for entry in actor.posts]), request.now
+    )
+    coming = select(absences).where(A.person.in_([actor.person, *near]), A.last_day >= today)
+    rows = fetch_all(request.db, Absence, coming.order_by(A.first_day, A.id))
+    query = clashes(actor.person, today, today + YEAR).order_by(tasks.c.due, tasks.c.id)
+    values = {
+        "absences": [
+            (
+                absence,
+                stands_in(request.db, absence, max(today, absence.first_day)),
+                leave.overlapping(
+                    request.db, absence.deputy, max(today, absence.first_day), absence.last_day
+                ),
+            )
+            for absence in rows
+        ],
+        "clashes": fetch_all(request.db, Clash, query.limit(LISTED)),
+        "done": get_action_summary(request.db, request, absences),
+        "sets_days": any(may(actor, SET_DAYS, {"id": value}) for value in _units(request)),
+    }
     mine = {"me": actor.person, "home": task_home(actor)}
     return render(request, "reminders/absences.html", form=form, **mine, **values)
 
@@ -134,8 +133,7 @@ def _clashes_ahead(person: str, day: date) -> Select[*tuple[Any, ...]]:
 def today(request: PageRequest) -> Iterator[Todo]:
     """Warn of deadlines of the next two weeks that fall into an absence."""
     person, language = request.session.person, request.user.language
-    with request.site.office.connect() as connection:
-        rows = connection.execute(_clashes_ahead(person, request.today)).all()
+    rows = request.db.execute(_clashes_ahead(person, request.today)).all()
     for absent, count, due in rows:
         key = "reminders.today_own" if absent == person else "reminders.today_given"
         action = text(language, "reminders.see_clashes")

@@ -62,8 +62,7 @@ def page(request: PageRequest) -> Response:
     query = select(T.id, T.code, T.title, T.body, T.due, reached)
     query = query.where(T.id.in_(ids), readable(actor_of(request)))
     bodies = defaultdict[str, list[_RemindedTask]](list)
-    with request.site.office.connect() as connection:
-        for task in fetch_all(connection, _RemindedTask, query.order_by(T.body_order, T.due, T.id)):
-            bodies[task.body].append(task)
+    for task in fetch_all(request.db, _RemindedTask, query.order_by(T.body_order, T.due, T.id)):
+        bodies[task.body].append(task)
     count = sum(any(task.reached for task in of_body) for of_body in bodies.values())
     return render(request, "reminders/reminded.html", bodies=bodies, count=count)

@@ -44,9 +44,8 @@ def page(request: PageRequest) -> Response:
     actor = actor_of(request)
     lasting = func.coalesce(unit.c.last_day, request.today) >= request.today
     offered = select(unit.c.id, unit.c.name).where(permitted(actor, SET_DAYS, unit), lasting)
-    with request.site.office.connect() as connection:
-        owner, chosen = _get_owner(connection, request), Schedules(connection)
-        units = connection.execute(offered.order_by(unit.c.name_order)).all()
+    owner, chosen = _get_owner(request.db, request), Schedules(request.db)
+    units = request.db.execute(offered.order_by(unit.c.name_order)).all()
     form = DaysForm(request.user.language, request.form or None, chosen.days_of(owner.id))
     if request.form:
         form.accepted()

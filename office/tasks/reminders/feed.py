@@ -54,8 +54,7 @@ def subscribed(request: PageRequest) -> Response:
     account = FEEDS.owner(request)
     person = account.person
     roles = request.site.roles_today(person) | account.standing
-    with request.site.office.connect() as connection:
-        who = actor(connection, person, request.now, roles)
+    who = actor(request.db, person, request.now, roles)
     return _calendar(request, who, account.language or LANGUAGES[0])
 
 
@@ -70,9 +69,8 @@ def _calendar(request: PageRequest, who: Actor, language: str) -> Response:
     query = query.where(tasks.c.due >= request.today - OVERDUE_FOR).order_by(
         tasks.c.due, tasks.c.id
     )
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, _Deadline, query.limit(MOST))
-        ids = CalendarIds(connection, request.site.auth.settings)
+    rows = fetch_all(request.db, _Deadline, query.limit(MOST))
+    ids = CalendarIds(request.db, request.site.auth.settings)
     home = request.origin + task_home(who)
     events = (_event(row, ids, home, language, request.now) for row in rows)
     name = text(language, "reminders.calendar_name")

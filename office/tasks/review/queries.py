@@ -8,7 +8,7 @@ responsible body.
 from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, false, or_, select
+from sqlalchemy import false, or_, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -49,15 +49,15 @@ class _DependentTask(TaskSummary, frozen=True):
     decides: bool  # the user has the giver's rights to it
 
 
-def review_of(connection: Connection, request: PageRequest, task: Task) -> Review | None:
+def review_of(request: PageRequest, task: Task) -> Review | None:
     """Return how a task's source has changed, or None if the task is not marked."""
     if not task.source_change:
         return None
-    state = Sources(connection, request.today).get(task.subject)
+    state = Sources(request.db, request.today).get(task.subject)
     actor = actor_of(request)
-    is_giver = decides(connection, actor, task, request.today)
-    may_read_source = is_giver or passages_of(connection, task.subject, actor)
-    terms = propose(connection, task, state) if may_read_source and not state.ended else None
+    is_giver = decides(request.db, actor, task, request.today)
+    may_read_source = is_giver or passages_of(request.db, task.subject, actor)
+    terms = propose(request.db, task, state) if may_read_source and not state.ended else None
     return Review(state, changes_of(task, state, task.source_seen), terms)
 
 
@@ -75,8 +75,7 @@ def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
         .where(own, IS_OPEN, readable(actor))
         .order_by(tasks.c.id)
     )
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, _DependentTask, query)
+    rows = fetch_all(request.db, _DependentTask, query)
     for task in rows:
         is_theirs = bool(task.decides)
         key = "review.task" if is_theirs else "review.task_of_another"
@@ -89,13 +88,12 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
 
     There is one for each affected resolution that still has open tasks.
     """
-    with request.site.office.connect() as connection:
-        unissued = select(outgoing.c.id).filter_by(id=paper).where(outgoing.c.state.in_(UNISSUED))
-        id = connection.scalar(select(resolutions.c.id).where(resolutions.c.paper.in_(unissued)))
-        relations = Effects(connection, [str(id)]).made_by(str(id)) if id else []
-        targets = (relation.to for relation in relations if relation.kind in KINDS)
-        ids = [target.id for target in targets if target and target.kept]
-        rows = connection.execute(OPEN.where(resolutions.c.id.in_(ids))).all() if ids else []
+    unissued = select(outgoing.c.id).filter_by(id=paper).where(outgoing.c.state.in_(UNISSUED))
+    id = request.db.scalar(select(resolutions.c.id).where(resolutions.c.paper.in_(unissued)))
+    relations = Effects(request.db, [str(id)]).made_by(str(id)) if id else []
+    targets = (relation.to for relation in relations if relation.kind in KINDS)
+    ids = [target.id for target in targets if target and target.kept]
+    rows = request.db.execute(OPEN.where(resolutions.c.id.in_(ids))).all() if ids else []
     language = request.user.language
     for row in rows:
         subject = f"resolution:{row.key}"

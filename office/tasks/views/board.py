@@ -71,15 +71,12 @@ class NextAction(NamedTuple):
 
 def board(request: PageRequest) -> Response:
     """Show the board, and on request the figures of each body."""
-    with request.site.office.connect() as connection:
-        scope = Scope(connection, request, request.query)
-        totals = count_statuses(connection, request.today, scope.where)
-        columns = [
-            _column(connection, scope, status, totals[status], request.today) for status in OFFICIAL
-        ]
-        step = _next_escalation(connection, request, columns[0].cards) or _next_decision(
-            connection, request, scope
-        )
+    scope = Scope(request.db, request, request.query)
+    totals = count_statuses(request.db, request.today, scope.where)
+    columns = [
+        _column(request.db, scope, status, totals[status], request.today) for status in OFFICIAL
+    ]
+    step = _next_escalation(request, columns[0].cards) or _next_decision(request, scope)
     values = {"scope": scope, "columns": columns, "step": step, "today": request.today}
     values["date"] = format_weekday(request.user.language, request.today, this_year=0)
     if request.query.get("show") == "bodies":  # it reads every task, so only on request
@@ -111,22 +108,20 @@ def _cards(where: ColumnElement[bool], status: Status, today: date) -> Select[An
     return cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))
 
 
-def _next_escalation(
-    connection: Connection, request: PageRequest, late: Sequence[Card]
-) -> NextAction | None:
+def _next_escalation(request: PageRequest, late: Sequence[Card]) -> NextAction | None:
     """Return the next step for one of the longest overdue tasks that the user decides on.
 
     A task is passed over while its report or its request for more time awaits a decision.
     """
     query = select(tasks.c.id).where(tasks.c.id.in_([card.id for card in late]))
     decidable_ids = set(
-        connection.scalars(query.where(decidable(actor_of(request), request.today)))
+        request.db.scalars(query.where(decidable(actor_of(request), request.today)))
     )
     decidable_cards = (card for card in late if card.id in decidable_ids)
     for task in [card for card in decidable_cards if not (card.to_judge or card.to_extend)][
         :ESCALATIONS_READ
     ]:
-        result = next_step(connection, task, request.today)
+        result = next_step(request.db, task, request.today)
         if result and may_see(request.site, request.user, result[1]):
             return NextAction(task, *result)
     return None
@@ -141,10 +136,10 @@ def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
     return waiting.order_by(tasks.c.due, tasks.c.id).limit(1)
 
 
-def _next_decision(connection: Connection, request: PageRequest, scope: Scope) -> NextAction | None:
+def _next_decision(request: PageRequest, scope: Scope) -> NextAction | None:
     """Return the task due first whose report or request awaits the user's decision."""
     own = all_of(scope.where, decidable(actor_of(request), request.today))
-    task = fetch_first(connection, _WaitingTask, _first_to_decide(own))
+    task = fetch_first(request.db, _WaitingTask, _first_to_decide(own))
     if task is None:
         return None
     label = "views.act_report" if task.to_judge else "views.act_extension"

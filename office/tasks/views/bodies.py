@@ -73,8 +73,7 @@ def count_by_body(request: PageRequest) -> dict[str, object]:
     query = _figures(request.today).add_columns(tasks.c.body).where(visible(request), COUNTED)
     order = query.selected_columns.overdue.desc(), func.min(tasks.c.body_order), tasks.c.body
     query = query.group_by(tasks.c.body).order_by(*order)
-    with request.site.office.connect() as connection:
-        rows = fetch_all(connection, BodyCounts, query)  # counting them would group all tasks again
+    rows = fetch_all(request.db, BodyCounts, query)  # counting them would group all tasks again
     paginator = Paginator(request, len(rows))
     return {"bodies": paginator.slice(rows), "paginator": paginator, **_LINKS}
 
@@ -89,14 +88,13 @@ def record(request: PageRequest) -> Response:
     by_source = (
         _figures(request.today).add_columns(tasks.c.source).where(led).group_by(tasks.c.source)
     )
-    with request.site.office.connect() as connection:
-        sources = fetch_all(connection, SourceCounts, by_source.order_by(tasks.c.source))
-        values: dict[str, object] = {
-            "statuses": count_statuses(connection, request.today, led),
-            "helping": connection.scalar(select(func.count(tasks.c.id)).where(counted, helped)),
-            "soonest": fetch_all(connection, Task, soonest.limit(OPEN_ROWS)),
-            "latest": fetch_all(connection, Task, latest.limit(ENDED_ROWS)),
-        }
+    sources = fetch_all(request.db, SourceCounts, by_source.order_by(tasks.c.source))
+    values: dict[str, object] = {
+        "statuses": count_statuses(request.db, request.today, led),
+        "helping": request.db.scalar(select(func.count(tasks.c.id)).where(counted, helped)),
+        "soonest": fetch_all(request.db, Task, soonest.limit(OPEN_ROWS)),
+        "latest": fetch_all(request.db, Task, latest.limit(ENDED_ROWS)),
+    }
     names = _figures(request.today).selected_columns.keys()
     values |= {"sums": {name: sum(getattr(source, name) for source in sources) for name in names}}
     values |= {"body": body, "sources": sources, "today": request.today}

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Connection, Select, func, select
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
-from office.deadlines.calculator import Deadlines
+from office.deadlines.calculator import load_deadlines
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
 from office.kit.formats import format_weekday
@@ -48,10 +48,9 @@ def calendar(request: PageRequest) -> Response:
     """Show five weeks of deadlines, from the week in the query on."""
     first = monday_of(request.query.get("week", ""), request.today)
     dates = [first + timedelta(days=at) for at in range(DAYS)]
-    with request.site.office.connect() as connection:
-        scope, works = Scope(connection, request, request.query), Deadlines(connection).works
-        result = _by_day(connection, scope, first, dates[-1], request.today)
-        silent = first_unreported_day(connection, request, scope, first, dates[-1])
+    scope, works = Scope(request.db, request, request.query), load_deadlines(request.db).works
+    result = _by_day(request.db, scope, first, dates[-1], request.today)
+    silent = first_unreported_day(request, scope, first, dates[-1])
     days = [_day(scope, day, result[day], works=works(day)) for day in dates]
     values = {"scope": scope, "days": days, "silent": silent, "today": request.today, "week": WEEK}
     values["spoken"] = partial(format_weekday, request.user.language, this_year=request.today.year)

@@ -18,13 +18,12 @@ from office.tasks.views.lists import EXPORTER, LISTING, listing_for, on_day
 
 def every(request: PageRequest) -> Response:
     """Show the table of tasks."""
-    with request.site.office.connect() as connection:
-        jobs = recent_jobs(connection, request, [EXPORTER.job, IMPORTER.job])
-        drafts = IMPORTER.waiting(connection, request)
-        done = get_action_summary(connection, request, tasks)
-        page = ListPage(
-            connection, request, listing_for(connection, request, request.query), visible(request)
-        )
+    jobs = recent_jobs(request.db, request, [EXPORTER.job, IMPORTER.job])
+    drafts = IMPORTER.waiting(request.db, request)
+    done = get_action_summary(request.db, request, tasks)
+    page = ListPage(
+        request.db, request, listing_for(request.db, request, request.query), visible(request)
+    )
     page.rows = [
         on_day(row, request.today)
         | {
@@ -51,6 +50,5 @@ def save_view(request: PageRequest) -> Response:
 
 def export(request: PageRequest) -> Response:
     """Start the job that exports the listed tasks."""
-    with request.site.office.connect() as connection:
-        listing = listing_for(connection, request, request.form.get("query", ""))
+    listing = listing_for(request.db, request, request.form.get("query", ""))
     return replace(EXPORTER, listing=listing).start(request)

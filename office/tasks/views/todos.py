@@ -62,8 +62,7 @@ def _total(actor: Actor, day: date) -> Select[int]:
 
 def count(request: PageRequest) -> int:
     """Return how many tasks wait for the user, for the menu."""
-    with request.site.office.connect() as connection:
-        return connection.scalar(_total(actor_of(request), request.today)) or 0
+    return request.db.scalar(_total(actor_of(request), request.today)) or 0
 
 
 @cached_sql
@@ -85,8 +84,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     yield from IMPORTER.today(request)
     if request.user.may(CARD_ISSUERS):
         yield from _givers_without_password(request)
-    with request.site.office.connect() as connection:
-        rows = connection.execute(_summaries(actor_of(request), request.today)).all()
+    rows = request.db.execute(_summaries(actor_of(request), request.today)).all()
     language = request.user.language
     lists = dict(_LISTS)
     if request.user.may(DECIDE.all):  # they see everybody's, since people leave
@@ -114,8 +112,7 @@ def _awaited_givers(day: date) -> Select[str, int]:
 
 def _givers_without_password(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each giver who cannot open the reports and requests that wait for them."""
-    with request.site.office.connect() as connection:
-        waiting = dict(connection.execute(_awaited_givers(request.today)).all())
+    waiting = dict(request.db.execute(_awaited_givers(request.today)).all())
     waiting.pop(request.session.person, None)
     if not waiting:
         return

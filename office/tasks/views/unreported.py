@@ -6,7 +6,7 @@ A task's lead is the body (an agency or committee) that answers for it.
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Connection, Select, func, select
+from sqlalchemy import ColumnElement, Select, func, select
 
 from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
@@ -74,14 +74,14 @@ def _first_day(where: ColumnElement[bool], first: date, last: date) -> Select[da
 
 
 def first_unreported_day(
-    connection: Connection, request: PageRequest, scope: Scope, first: date, last: date
+    request: PageRequest, scope: Scope, first: date, last: date
 ) -> UnreportedDay | None:
     """Return the first day in a range that has tasks whose leads may be reminded."""
     remindable, shown = _may_be_reminded(actor_of(request), request.today), (scope.where, IS_OPEN)
-    if (day := connection.scalar(_first_day(all_of(*shown, remindable), first, last))) is None:
+    if (day := request.db.scalar(_first_day(all_of(*shown, remindable), first, last))) is None:
         return None
     bodies = func.count(tasks.c.body.distinct()).filter(remindable)
     counts = select(func.count(), func.count().filter(remindable), bodies).select_from(tasks)
-    due, silent, leads = connection.execute(counts.where(*shown, tasks.c.due == day)).one()
+    due, silent, leads = request.db.execute(counts.where(*shown, tasks.c.due == day)).one()
     ids = select(tasks.c.id).where(*shown, remindable, tasks.c.due == day).order_by(tasks.c.id)
-    return UnreportedDay(day, due, silent, leads, list(connection.scalars(ids.limit(AT_ONCE))))
+    return UnreportedDay(day, due, silent, leads, list(request.db.scalars(ids.limit(AT_ONCE))))

@@ -14,6 +14,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.any_release import read_rows
 from db.audit import audit
 from db.engine import LIVE_FILE, OFFICE_FILE, live_engine, write
+from db.reader import read_scope
 from hub.auth import keys, restores
 from hub.auth.keys import Key
 from hub.auth.later_changes import LaterChanges, Lineage, Times, last_entry, lineage_of
@@ -33,7 +34,6 @@ from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.changes import change
 from office.kit.council.profile import call_with_profile
-from office.kit.council.serving import serving
 from office.kit.council.store import load_profile
 from office.kit.database.engine import open_office
 from office.kit.database.tables import changes
@@ -150,7 +150,7 @@ class _Staged:
             with self._noting_damage(name):
                 lineage = self._follow_record(place)
         if lineage is not Lineage.OLDER and place.has(OFFICE_FILE) and self._has_office:
-            with self._noting_damage(name), serving(self._office):
+            with self._noting_damage(name), read_scope(self._office):
                 profile = load_profile(self._office)
                 call_with_profile(profile, self._follow_office, place, lineage, name)
         return lineage

@@ -25,10 +25,9 @@ from office.session.access import SessionContext, get_session
 def index(request: PageRequest) -> Response:
     """Show the options and size of the ZIP, and whether it is ready or being made."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        order = _order(connection, request, context)
-        members = members_of(connection, order)
-        last = recent_jobs(connection, request, [PACK], session=context.number)[:1]
+    order = _order(request.db, request, context)
+    members = members_of(request.db, order)
+    last = recent_jobs(request.db, request, [PACK], session=context.number)[:1]
     values = {
         "order": order,
         "count": len({member.version.id for member in members}),
@@ -54,9 +53,8 @@ def make(request: PageRequest) -> Response:
 def file(request: PageRequest) -> Response:
     """Send the ZIP of the documents as they are now, or redirect to the page that makes it."""
     context = get_session(request)
-    with request.site.office.connect() as connection:
-        order = _order(connection, request, context)
-        name = name_of(order, members_of(connection, order))
+    order = _order(request.db, request, context)
+    name = name_of(order, members_of(request.db, order))
     if not _is_stored(request, name):
         return request.redirect(address_of(order))
     return send_file(

@@ -43,5 +43,4 @@ def read_offers(request: PageRequest, account: Account) -> dict[Correction, int]
 
 def _session_text(request: PageRequest, account: Account) -> SessionText:
     """Load the transcripts of all speeches of the session that may have one."""
-    with request.site.office.connect() as connection:
-        return SessionText(connection, account.session, speeches_of(account))
+    return SessionText(request.db, account.session, speeches_of(account))

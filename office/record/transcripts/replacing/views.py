@@ -35,9 +35,8 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
         correction = parse_correction(old, new) if old or new else None
     except UserError as invalid:
         error = invalid
-    with request.site.office.connect() as connection:
-        text = SessionText(connection, context.number, speeches)
-        recent = recent_replacements(connection, context.number, speeches, request.session.person)
+    text = SessionText(request.db, context.number, speeches)
+    recent = recent_replacements(request.db, context.number, speeches, request.session.person)
     places = text.places(correction) if correction else []
     inexact = bool(correction and text.needs_accents(correction))
     suggested = {place.key for place in places if not place.confirmed and not inexact}
