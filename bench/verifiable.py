@@ -17,7 +17,7 @@ from bench.rounds import Unable
 from tests.browsing import WHOLE, started
 from tests.delegate_ui import boxing
 from tests.delegate_ui.conftest import RESTED, Hall, Tablet
-from tests.delegate_ui.test_sheet import marked_by_keyboard
+from tests.delegate_ui.sheet_helpers import marked_by_keyboard
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import CHOICES, MEMBERS, Council
 from tests.hub.verifiable.room import Room

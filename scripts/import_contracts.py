@@ -1,6 +1,6 @@
-"""A contract type for import-linter, whose own wildcards cannot match `*_views`."""
+"""Contract types for import-linter, whose own wildcards cannot match `*_views` or `test_*`."""
 
-from grimp import ImportGraph
+from grimp import ImportGraph, build_graph
 from importlinter import Contract, ContractCheck, fields, output
 
 
@@ -40,3 +40,26 @@ def _is_views(module: str) -> bool:
 
 def _package(module: str) -> str:
     return ".".join(module.split(".")[:2])
+
+
+class PrivateTestsContract(Contract):
+    """Forbids `packages` to import a test module. They are outside the other contracts' graph."""
+
+    packages = fields.ListField(subfield=fields.StringField())
+
+    def check(self, graph: ImportGraph, verbose: bool, **kwargs: object) -> ContractCheck:
+        packages: list[str] = self.packages  # type: ignore[assignment]
+        tests = build_graph(*packages, cache_dir=None)
+        imports = sorted(
+            (importer, module)
+            for module in tests.modules
+            if module.rpartition(".")[2].startswith("test_")
+            for importer in tests.find_modules_that_directly_import(module)
+        )
+        return ContractCheck(kept=not imports, metadata={"imports": imports})
+
+    def render_broken_contract(self, check: ContractCheck) -> None:
+        for importer, module in check.metadata["imports"]:
+            output.print_error(f"- {importer} -> {module}", bold=False)
+        output.new_line()
+        output.print_error("Move what is shared to a module that is not a test.", bold=False)

@@ -29,7 +29,7 @@ from tests.delegate_ui.conftest import Tablet
 from tests.delegate_ui.sitting import CHAIR, CLERK, HA, SECRETARY, council, name_of
 from tests.hub.crowd import all_ask, screens
 from tests.hub.served import Told
-from tests.test_questioning import Round
+from tests.questioning_helpers import Round
 
 ARTEFACTS = ROOT / "artefacts/election"
 ITEM = "46"

@@ -8,11 +8,11 @@ import pytest
 from hub.auth.service import Door
 from office.kit.registry import pages
 from tests.form_walk import crawl
+from tests.forms_sent_helpers import council, office_forms
 from tests.journeys.conftest import user
-from tests.journeys.test_shared_pc import IN_STORAGE, SECRET
+from tests.journeys.shared_pc_helpers import IN_STORAGE, SECRET
 from tests.pace import PATIENCE
 from tests.pictures.council import CHAIR, CLERK, OTHER_CLERK, SECRETARY
-from tests.test_forms_sent import council, office_forms
 
 __all__ = ["council", "user"]
 pytestmark = pytest.mark.timeout(1800)

@@ -4,11 +4,10 @@ import re
 import secrets
 import sqlite3
 from collections import Counter
-from contextlib import closing, contextmanager
+from contextlib import closing
 from html import unescape
 from urllib.parse import urlsplit
 
-import httpx
 import pytest
 from msgspec.structs import replace
 from sqlalchemy import func, select
@@ -20,30 +19,24 @@ from hub.auth.service import Door
 from hub.web.access import precedence
 from office.kit.database.migrate import load_metadata
 from office.kit.database.tables import changed_rows, changes
-from office.kit.registry import pages
 from portal.application import application
 from portal.application import pages as portal_pages
 from portal.kit.portal import Portal
 from tests.days import day_ahead
 from tests.form_walk import crawl, forms_on
+from tests.forms_sent_helpers import (
+    council,
+    office_forms,
+    signed_in,
+)
 from tests.journeys.conftest import user
 from tests.office.consultations.consulting import Consulting
 from tests.office.documents.papers import Papers
-from tests.pace import PATIENCE
-from tests.pictures.council import CLERK, OTHER_CLERK, Council, prepared, serving
+from tests.pictures.council import CLERK, OTHER_CLERK
 
-__all__ = ["user"]
+__all__ = ["council", "user"]
 pytestmark = pytest.mark.timeout(900)
 
-# These end the walker's sign-in, start processes, or reach other machines.
-NOT_SENT = re.compile(
-    r"/(sign-out|account|preferences|office/(rehearsal|settings|backups|connections))"
-)
-NOT_THE_CLERKS = "/office/units/acts"  # the list's selection has this action for readers too
-NO_JOBS = """
-    UPDATE job SET due_at = NULL;
-    CREATE TRIGGER no_new AFTER INSERT ON job BEGIN UPDATE job SET due_at = NULL; END;
-"""
 # These are closed in this council, or need a citizen's own link, or are for programs.
 PORTAL_NOT_SENT = {
     "/ask",
@@ -94,35 +87,6 @@ MAY_REPEAT = re.compile(
 )
 # A new row has no colleague's choice yet, and each account has its own settings.
 NOT_SHARED = re.compile(r"/(new|next-session|notices/settings)$")
-
-
-@pytest.fixture  # one for each test, since a walk turns switches off
-def council(tmp_path_factory, bundled):
-    made = Council(tmp_path_factory.mktemp("forms") / "data", lambda *told: prepared(*told)[1])
-    with closing(sqlite3.connect(made.house.site.office.url.database)) as database:
-        database.executescript(NO_JOBS)  # a worker would take the processor, and change pages
-    with serving(made):
-        yield made
-
-
-@contextmanager
-def signed_in(council, person):
-    cookies = council.cookies(person, Door.DESK) if person else {}
-    headers = {"origin": council.url}
-    with httpx.Client(
-        base_url=council.url, cookies=cookies, headers=headers, timeout=PATIENCE
-    ) as client:
-        yield client
-
-
-def office_forms(council, below):
-    routes = (page.path.replace("{session}", str(council.number)) for page in pages() if page.get)
-    with signed_in(council, CLERK) as clerk:
-        # The first meeting that the walk finds has been held, and can no longer be edited.
-        planned = f"/office/meetings/{council.planned_meeting}/edit"
-        found = crawl(clerk, [planned, *(path for path in routes if "{" not in path)], below)
-        allowed = (form for form in found if not form.action.endswith(NOT_THE_CLERKS))
-        return [form for form in allowed if not NOT_SENT.search(form.action)]
 
 
 def new_mark():

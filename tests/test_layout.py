@@ -11,7 +11,7 @@ from playwright.async_api import Browser, Page, expect
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import Command
-from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind, SceneKind
+from hub.meeting.kinds import AttendanceKind, Choice, Form, SceneKind
 from hub.meeting.media.admission import Admit
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.questioning.office_holders import ListOfficeHolder
@@ -19,15 +19,13 @@ from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.hall import FollowMeeting, ShowScene
-from hub.meeting.sitting.home import HOME, HOME_NAME
 from hub.meeting.sitting.notices import SendMessage
-from hub.meeting.sitting.session import OpenSitting, Plan
+from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
-from hub.meeting.state.meeting import Room
 from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.amendments import WithdrawAmendment
 from hub.meeting.votes.ballots import CastBallot
@@ -35,7 +33,10 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT
+from tests.delegate_ui.amendments_helpers import BY_YEN
 from tests.delegate_ui.conftest import OTHERS, present
+from tests.delegate_ui.elections_helpers import PLANNED
+from tests.delegate_ui.sheet_helpers import persons
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -48,16 +49,13 @@ from tests.delegate_ui.sitting import (
     SITTING,
     SON,
     YEN,
-    council,
 )
-from tests.delegate_ui.test_amendments import BY_YEN
-from tests.delegate_ui.test_elections import PLANNED
-from tests.delegate_ui.test_sheet import persons
 from tests.layout import Size, faults_at, layout_faults
+from tests.layout_helpers import QUESTIONING, TITLE, plan
 from tests.media.at_home import from_menu, key, opens_microphone, press_due, reaches
-from tests.media.engines.test_browsers import a_tone
+from tests.media.engines.helpers import a_tone
 from tests.media.pages import talking_browser
-from tests.media.screens.test_afar import Screens
+from tests.media.screens.afar_helpers import Screens
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.office.documents.papers import TEXT, papers_in
 from tests.pace import PATIENCE_MS
@@ -79,14 +77,6 @@ SIZES = {
     "desk": (Size(683, 384), Size(1280, 720)),
     "wall": (Size(1920, 1080), Size(1024, 768)),
 }
-TITLE = (
-    "Thông qua dự thảo Nghị quyết quy định nguyên tắc, tiêu chí, định mức phân bổ vốn ngân sách "
-    "trung ương và tỷ lệ vốn đối ứng của ngân sách địa phương thực hiện Chương trình mục tiêu "
-    "quốc gia xây dựng nông thôn mới, giảm nghèo bền vững và phát triển kinh tế - xã hội vùng "
-    "đồng bào dân tộc thiểu số và miền núi giai đoạn 2026 - 2030 trên địa bàn tỉnh Hương Giang "
-    "(sửa đổi, bổ sung lần thứ hai, năm 2027)."
-)
-QUESTIONING = "32"
 FAULTY = {
     "is cut by": "<p style='overflow: hidden; height: 8px'>Tán thành</p>",
     "is off the screen": "<p style='margin-left: 99vw; white-space: nowrap'>Tán thành</p>",
@@ -96,22 +86,6 @@ FAULTY = {
     "px high": "<p style='overflow: auto; height: 1em'>Tán<br>thành</p>",
     "must be scrolled": "<div style='overflow: auto; height: 4em'><p class=ch style='height: 5em'>",
 }
-
-
-def plan() -> Plan:
-    """Return a council with one delegate at home, whose items have the longest title."""
-    made = council(secret_electronic=True)
-    long = (DISCUSSION, QUESTIONING, RESOLUTION)
-    items = (replace(one, title=TITLE) if one.id in long else one for one in made.items)
-    return replace(
-        made,
-        items=tuple(
-            replace(one, kind=ItemKind.QUESTIONING) if one.id == QUESTIONING else one
-            for one in items
-        ),
-        rooms=(*made.rooms, Room(id=HOME, name=HOME_NAME, kind="remote", joins="hall")),
-        people=tuple(replace(one, room=HOME) if one.id == REMOTE else one for one in made.people),
-    )
 
 
 class Walk:

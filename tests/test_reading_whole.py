@@ -15,8 +15,8 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, pictured
 from tests.chair_console.chamber import OPENED, present
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, RESOLUTION, YEN
+from tests.questioning_helpers import Round, hall
 from tests.room_display.measuring import unread
-from tests.test_questioning import Round, hall
 
 __all__ = ["hall"]
 

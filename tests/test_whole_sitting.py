@@ -14,11 +14,10 @@ from msgspec.structs import replace
 from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
-from hub.meeting.kinds import Choice, ItemKind
+from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item
-from hub.meeting.votes.ballots import CastBallot
 from nghitruong.demo.screen import SocketScreen
 from tests.browsing import pictured
 from tests.chair_console.page import TAKEN, settled
@@ -28,6 +27,7 @@ from tests.delegate_ui.wire import Wire
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.pace import PATIENCE_MS
+from tests.whole_sitting_helpers import cast
 
 ARTEFACTS = Path(__file__).resolve().parents[1] / "artefacts/sitting"
 AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], (CHAIR, *DELEGATES[13:74])
@@ -190,12 +190,6 @@ async def vote(
     await desk.picture("declared")
     for tablet in tablets:
         await tablet.page.get_by_text("THÔNG QUA").first.wait_for()
-
-
-async def cast(screen: SocketScreen) -> None:
-    """Vote in favour as soon as the tablet shows the vote open."""
-    await screen.until(lambda parts: parts.get("vote", {}).get("stage") == "open")
-    await screen.ask(CastBallot(vote=screen.parts["vote"]["id"], choice=Choice.FOR))
 
 
 def name_of(person: str) -> str:

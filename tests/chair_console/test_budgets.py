@@ -24,13 +24,17 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
 from tests.browsing import pictured
-from tests.budgets import DESKS, Budget, measure, over_budget
-from tests.chair_console import test_groups
+from tests.chair_console import groups_helpers
 from tests.chair_console.box.hall import a_council, a_hall
+from tests.chair_console.budgets_helpers import (
+    SIZES,
+    Watched,
+)
 from tests.chair_console.chamber import ARTEFACTS, DISCUSSED, OPENED, PRESENT, Chamber, present
-from tests.chair_console.test_room import LONGEST_TITLE
-from tests.delegate_ui import test_elections as elections
+from tests.chair_console.room_helpers import LONGEST_TITLE
+from tests.delegate_ui import elections_helpers as elections
 from tests.delegate_ui.boxing import close_vote, open_vote, with_election
+from tests.delegate_ui.sheet_helpers import persons
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -46,32 +50,14 @@ from tests.delegate_ui.sitting import (
     council,
     name_of,
 )
-from tests.delegate_ui.test_sheet import persons
 from tests.hub.served import Hub
 from tests.hub.verifiable.council import MEMBERS
-from tests.layout import Size, layout_faults
+from tests.layout import Size
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 
-SIZES = (Size(1024, 768), *reversed(DESKS))
-# Only the controls outside the lists count, since a list has one in each line.
-BUDGET = Budget(bars=".top, .edge", most_bars=0.2, most_controls=21)
-LISTED = ".agenda .go, .side .rows :is(button, a), .roster li :is(button, input), .members .key"
-LEAST_LINES = 7
 QUESTIONING = "32"
 TITLE = f"Thông qua dự thảo {LONGEST_TITLE}"
-IN_SIGHT = """(all) => all.filter((one) => {
-  const {left, width, top, bottom} = one.getBoundingClientRect();
-  const at = (y) => one.contains(document.elementFromPoint(left + width / 2, y));
-  return at(top + 2) && at(bottom - 2);
-}).length"""
-CROSSES_RING = """(drums) => drums.some((drum) => {
-  const rim = drum.querySelector('.rim').getBoundingClientRect();
-  const {left, right, top, bottom} = drum.querySelector('b').getBoundingClientRect();
-  const [x, y, capitals] = [rim.x + rim.width / 2, rim.y + rim.height / 2, 0.36 * (bottom - top)];
-  const up = Math.abs((top + bottom) / 2 - y) + capitals;
-  return Math.hypot(Math.max(x - left, right - x), up) > rim.width / 2;
-})"""
 
 
 def plan() -> Plan:
@@ -85,34 +71,6 @@ def plan() -> Plan:
         for number in range(12)
     ]
     return replace(made, items=tuple(items))
-
-
-class Watched:
-    """A desk, and the faults found on it so far."""
-
-    def __init__(self, page: Page, language: str, least_lines: int = LEAST_LINES) -> None:
-        self.page, self.language, self.least_lines = page, language, least_lines
-        self.faults: list[str] = []
-
-    async def look(self, phase: str, selector: str) -> None:
-        """Wait until the desk shows the selector, and check it at every size."""
-        await self.page.locator(selector).first.wait_for()
-        for size in SIZES:
-            await self.page.set_viewport_size({"width": size.width, "height": size.height})
-            self.faults += [f"{phase} at {size}: {fault}" for fault in await self._faults(size)]
-            await pictured(self.page, ARTEFACTS / f"budgets/{self.language}-{phase}-{size}.png")
-
-    async def _faults(self, size: Size) -> list[str]:
-        listed = self.page.locator(LISTED)
-        await measure(self.page, BUDGET)  # waits for the layout
-        allowed = BUDGET.most_controls + await listed.evaluate_all(IN_SIGHT)
-        faults = await over_budget(self.page, BUDGET._replace(most_controls=allowed))
-        lines = await self.page.locator(".agenda .ag").evaluate_all(IN_SIGHT)
-        if lines < self.least_lines:
-            faults.append(f"{lines} agenda lines")
-        if await self.page.locator(".drum:visible").evaluate_all(CROSSES_RING):
-            faults.append("the clock's digits cross its ring")
-        return faults + (await layout_faults(self.page) if size in DESKS else [])
 
 
 class Walk(Watched):
@@ -197,13 +155,13 @@ async def test_every_phase_keeps_its_budget(chamber: Chamber, language: str, the
 
 
 async def test_group_discussion_keeps_the_budget(chamber: Chamber) -> None:
-    await chamber.open(present(*PRESENT), OPENED, plan=test_groups.planned())
-    group = Watched(await test_groups.desk_of(chamber, test_groups.LEADS, "to1"), "vi")
+    await chamber.open(present(*PRESENT), OPENED, plan=groups_helpers.planned())
+    group = Watched(await groups_helpers.desk_of(chamber, groups_helpers.LEADS, "to1"), "vi")
     await group.look("group-planned", ".quiet")
-    async with chamber.hub.screen(test_groups.LEADS, "desk", room="to1") as leader:
+    async with chamber.hub.screen(groups_helpers.LEADS, "desk", room="to1") as leader:
         await leader.ask(StartItem(room="to1", item="g"))
         await leader.ask(OpenRegistration(room="to1"))
-        await leader.ask(GiveFloorTo(room="to1", person=test_groups.SPEAKS))
+        await leader.ask(GiveFloorTo(room="to1", person=groups_helpers.SPEAKS))
     await group.look("group-speech", ".stage .drum")
     hall = Watched(await chamber.desk(language="en"), "en")
     await hall.look("groups", ".agenda .ag")

@@ -6,37 +6,12 @@ from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.speaking.microphones import OpenMicrophone
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from tests.chair_console.buttons_helpers import Desk
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import end_sitting, says, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, PHONG, SITTING, SON, YEN
-from tests.pace import PATIENCE
 
 pytestmark = pytest.mark.timeout(90)
-
-
-class Desk:
-    """Presses in the browser, and reads what the hub made of it from a second desk's socket."""
-
-    def __init__(self, page, screen):
-        self.page, self.screen = page, screen
-
-    async def press(self, words, within="body"):
-        # Not by role: that computes the accessible name of some 150 buttons each time.
-        named = f'button:is(:has-text("{words}"), [aria-label*="{words}"]):visible'
-        await self.page.locator(within).locator(named).first.click()
-
-    async def choose(self, words, menu=".edge", group=""):
-        await self.page.locator(f"{menu} .menu > button").click()
-        if group:
-            await self.press(group, ".others")
-        await self.page.locator("[role=menuitem]").get_by_text(words).first.click()
-
-    async def confirm(self, words):
-        await self.page.locator("dialog[open]").get_by_role("textbox").fill("Theo đề nghị.")
-        await self.press(words, "dialog[open]")
-
-    async def until(self, part, holds):
-        await self.screen.until(lambda parts: holds(parts[part]), PATIENCE)
 
 
 async def test_each_main_button_reaches_the_hub(chamber):

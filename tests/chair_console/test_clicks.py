@@ -14,7 +14,7 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.chair_console.chamber import OPENED, Chamber, present
 from tests.chair_console.page import gold, press_gold, says, settled, sound
-from tests.chair_console.test_voting import vote_of
+from tests.chair_console.voting_helpers import vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, DELEGATES, SITTING, council
 
 pytestmark = pytest.mark.slow

@@ -15,8 +15,8 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from hub.meeting.votes.vote_subjects import of_candidates
+from tests.chair_console.buttons_helpers import Desk
 from tests.chair_console.page import gold, other, picture, press_gold
-from tests.chair_console.test_buttons import Desk
 from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.record.resolutions import council

@@ -9,7 +9,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import from_menu, gold, other, press_gold, says, settled, sound
-from tests.chair_console.test_sitting import REGISTERED, asks
+from tests.chair_console.sitting_helpers import REGISTERED, asks
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, SON, YEN
 from tests.pace import PATIENCE_MS
 

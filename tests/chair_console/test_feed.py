@@ -11,8 +11,8 @@ from tests.chair_console.chamber import OPENED, SMALL
 from tests.chair_console.page import other, picture
 from tests.delegate_ui.sitting import CHAIR, SITTING, TECHNICIAN, council
 from tests.media.at_home import key
-from tests.media.screens.test_afar import Screens
-from tests.media.screens.test_afar import talking as talking
+from tests.media.screens.afar_helpers import Screens
+from tests.media.screens.afar_helpers import talking as talking
 from tests.media.through_hub import a_hall
 
 pytestmark = [

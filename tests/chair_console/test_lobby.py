@@ -7,8 +7,8 @@ from playwright.async_api import Browser
 
 from hub.auth.service import Door
 from tests.delegate_ui.sitting import HA, NAMED, SECRETARY, SON
-from tests.media.screens.test_lobby_bell import sitting
-from tests.media.signalling.test_lobby_frames import knocks
+from tests.media.screens.lobby_bell_helpers import sitting
+from tests.media.signalling.lobby_frames_helpers import knocks
 from tests.media.through_hub import a_hall
 from tests.pace import PATIENCE, PATIENCE_MS
 

@@ -5,7 +5,7 @@ import pytest
 from tests.chair_console.chamber import Chamber
 from tests.delegate_ui.sitting import CHAIR
 from tests.pace import PATIENCE
-from tests.test_questioning import PREPARED, plan
+from tests.questioning_helpers import PREPARED, plan
 
 pytestmark = pytest.mark.timeout(60)
 

@@ -7,8 +7,8 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
+from tests.chair_console.buttons_helpers import Desk
 from tests.chair_console.page import other, picture, press_gold, sound
-from tests.chair_console.test_buttons import Desk
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.record.resolutions import council
 

@@ -18,15 +18,11 @@ from hub.meeting.votes.vote_start import PrepareVote
 from tests.browsing import grave, looks
 from tests.chair_console.chamber import LARGE, OPENED, SMALL, Chamber
 from tests.chair_console.page import SCROLLS, says, sound
+from tests.chair_console.room_helpers import LONGEST_TITLE
 from tests.delegate_ui.sitting import CHAIR, CLERK, SITTING, council
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LONGEST_NAME = "Nguyễn Phương Thường Quỳnh"
-LONGEST_TITLE = (
-    "Nghị quyết quy định nội dung, mức chi từ ngân sách nhà nước bảo đảm cho công tác cải cách "
-    "hành chính, chuyển đổi số, tiếp công dân, xử lý đơn khiếu nại, tố cáo, kiến nghị, phản ánh "
-    "trên địa bàn thành phố Huế mở rộng giai đoạn từ năm 2026 đến hết 2030"
-)
 EVERYBODY = tuple(f"E{number:03}" for number in range(1, 126))
 
 

@@ -4,27 +4,22 @@ import pytest
 from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import Choice, SeriesKind, SubjectKind
+from hub.meeting.kinds import Choice, SubjectKind
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.ballots import CastBallot
-from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import gold, other, press_gold, says, sound
+from tests.chair_console.series_helpers import LIST
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, YEN
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))
 AMENDMENT = ProposeAmendment(
     item=RESOLUTION, text="Bỏ cụm từ “và tương đương”", place="khoản 2 Điều 3", person=YEN
-)
-LIST = PrepareSeries(
-    kind=SeriesKind.CONSENT,
-    title="Các dự thảo nghị quyết không còn ý kiến khác nhau",
-    parts=tuple(Part(title=f"Nghị quyết về nội dung thứ {n}", item=str(n)) for n in range(47, 53)),
 )
 
 

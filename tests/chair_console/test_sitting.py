@@ -10,7 +10,6 @@ from hub.meeting.kinds import AttendanceKind, RequestKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.notices import CallTechnician
 from hub.meeting.speaking.floor import GiveFloorTo
-from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import (
@@ -25,6 +24,7 @@ from tests.chair_console.page import (
     sound,
     unfold_hall,
 )
+from tests.chair_console.sitting_helpers import REGISTERED, asks
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -38,12 +38,6 @@ from tests.delegate_ui.sitting import (
 )
 
 pytestmark = pytest.mark.timeout(60)
-REGISTERED = (CHAIR, OpenRegistration())
-
-
-def asks(*people: str) -> tuple[tuple[str, AskToSpeak], ...]:
-    """Say that these people have asked to speak."""
-    return tuple((who, AskToSpeak()) for who in people)
 
 
 @pytest.mark.slow

@@ -17,8 +17,8 @@ from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import gold, press_gold, says, skip_printing, sound, unfold_hall
-from tests.chair_console.test_series import LIST
-from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
+from tests.chair_console.series_helpers import LIST
+from tests.chair_console.voting_helpers import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.pace import PATIENCE_MS

@@ -5,11 +5,9 @@ import asyncio
 import pytest
 from playwright.async_api import Page
 
-from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
-from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
+from hub.meeting.votes.vote_start import OpenVote, ReadyToVote
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import (
     find_other,
@@ -22,30 +20,10 @@ from tests.chair_console.page import (
     skip_hands,
     sound,
 )
-from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, RESOLUTION_TITLE, YEN
+from tests.chair_console.voting_helpers import BEGUN, VOTERS, prepared, press, vote_of
+from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION_TITLE, YEN
 
 pytestmark = pytest.mark.timeout(90)
-BEGUN = (CHAIR, StartItem(item=RESOLUTION))
-VOTERS = PRESENT[:12]
-
-
-def prepared(**more: object) -> tuple[str, PrepareVote]:
-    """Say that the vote on the resolution has been prepared."""
-    fields: dict[str, object] = {"title": RESOLUTION_TITLE, "item": RESOLUTION, **more}
-    return CHAIR, PrepareVote(**fields)  # type: ignore[arg-type]
-
-
-async def vote_of(chamber: Chamber, stage: str) -> str:
-    """Return the vote before the room once it is at this stage."""
-    desk = await chamber.screen(CHAIR, "desk")
-    await desk.until(lambda parts: parts.get("vote", {}).get("stage") == stage)
-    return str(desk.parts["vote"]["id"])
-
-
-async def press(chamber: Chamber, vote: str, *people: str, choice: Choice = Choice.FOR) -> None:
-    """Let people press a choice on their tablets."""
-    for person in people:
-        await chamber.ask(person, CastBallot(vote=vote, choice=choice), "tablet")
 
 
 async def hold(page: Page, until: str) -> None:

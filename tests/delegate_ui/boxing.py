@@ -15,8 +15,8 @@ from hub.meeting.verifiable.key_ceremony import BeginSealing
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from tests.delegate_ui.sheet_helpers import TITLE, gold, mark, persons
 from tests.delegate_ui.sitting import name_of
-from tests.delegate_ui.test_sheet import TITLE, gold, mark, persons
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.hub.verifiable.council import Council
 from tests.hub.verifiable.room import a_room

@@ -13,29 +13,21 @@ from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import looks
+from tests.delegate_ui.amendments_helpers import BY_YEN, TEXT
 from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, Hall, Tablet, present
+from tests.delegate_ui.look_helpers import dressed, looked_over
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, RESOLUTION, YEN
-from tests.delegate_ui.test_look import dressed, looked_over
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 SITTING = (OPENED, present(*OTHERS, HA), (CHAIR, StartItem(item=RESOLUTION)))
 PLACE = "Khoản 2 Điều 3"
-TEXT = (
-    "Sửa thành: “Hỗ trợ một lần bằng tiền cho hộ gia đình bị thiệt hại do thiên tai, mức hỗ trợ "
-    "theo quy định của Trung ương và cân đối ngân sách tỉnh”."
-)
-LONG = TEXT + (
-    "\nLý do: mức hỗ trợ hiện hành thấp hơn giá vật liệu tại các xã miền núi; nhiều hộ đã phải "
-    "vay vốn để làm lại nhà, trong khi dự phòng ngân sách tỉnh năm 2026 còn cân đối được."
-)
 BY_COMMITTEE = ProposeAmendment(
     item=RESOLUTION,
     text="Bổ sung trách nhiệm báo cáo kết quả thực hiện với Thường trực Hội đồng nhân dân tỉnh.",
     place="Điều 5",
     body="Ban Kinh tế - Ngân sách Hội đồng nhân dân tỉnh",
 )
-BY_YEN = ProposeAmendment(item=RESOLUTION, text=LONG, place="Điều 3", person=YEN)
 
 
 def taken_back(text: str) -> tuple[str, Any]:

@@ -16,10 +16,10 @@ from office.kit.jobs.worker import Worker
 from tests.budgets import PHONE, TABLETS
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import RECORDS, keeps_all, reloaded_without_hub, switched_on, until
+from tests.delegate_ui.look_helpers import looked_over
+from tests.delegate_ui.offline_helpers import readable_in
 from tests.delegate_ui.reading import SCROLLED, TALKING, at_page, box_of, row
 from tests.delegate_ui.sitting import DISCUSSION, HA
-from tests.delegate_ui.test_look import looked_over
-from tests.delegate_ui.test_offline import readable_in
 from tests.office.documents.papers import Papers, papers_in
 from tests.pace import PATIENCE_MS
 

@@ -31,6 +31,8 @@ from tests.browsing import ROOT, pictured
 from tests.budgets import PHONE, TABLETS, over_budget
 from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
 from tests.delegate_ui.conftest import OTHERS, RESTED, present
+from tests.delegate_ui.elections_helpers import PLANNED
+from tests.delegate_ui.sheet_helpers import persons
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -45,17 +47,15 @@ from tests.delegate_ui.sitting import (
     TECHNICIAN,
     YEN,
 )
-from tests.delegate_ui.test_elections import PLANNED
-from tests.delegate_ui.test_sheet import persons
 from tests.layout import Size, layout_faults
+from tests.layout_helpers import QUESTIONING, TITLE, plan
 from tests.media.devices import Tone
-from tests.media.engines.test_browsers import a_tone
+from tests.media.engines.helpers import a_tone
 from tests.media.pages import talking_browser
-from tests.media.screens.test_afar import Screens
+from tests.media.screens.afar_helpers import Screens
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
 from tests.menus import choose
 from tests.office.documents.papers import TEXT, papers_in
-from tests.test_layout import QUESTIONING, TITLE, plan
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

@@ -20,8 +20,8 @@ from tests.engines import firefox, webkit
 from tests.hub.auth.hall import THE_HUB
 from tests.media.from_afar import discussing
 from tests.media.servers import reachable
-from tests.media.signalling.test_through_hub import reached, speaking
-from tests.media.through_hub import Hall
+from tests.media.signalling.through_hub_helpers import speaking
+from tests.media.through_hub import Hall, reached
 from tests.office.documents.papers import papers_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]

@@ -11,16 +11,16 @@ from hub.meeting.speaking.clocks import ExtendSpeech
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone, SetMicrophoneMode
 from hub.meeting.speaking.queue import RejectRequest, SkipRequest
-from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
+from hub.meeting.speaking.registration import OpenDebate
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_end import CloseVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, Hall, present
-from tests.delegate_ui.sitting import CHAIR, CLERK, HA, INVITEE, SECRETARY, SITTING, SON, YEN
-from tests.delegate_ui.test_look import looked_over
+from tests.delegate_ui.floor_helpers import TALKING
+from tests.delegate_ui.look_helpers import looked_over
+from tests.delegate_ui.sitting import CLERK, HA, INVITEE, SECRETARY, SITTING, SON, YEN
 
 pytestmark = pytest.mark.timeout(60)
 
-TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
 
 FILL_STORAGE = """() => {
   for (let size = 1 << 22, number = 0; size > 0; number++) {

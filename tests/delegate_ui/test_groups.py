@@ -10,8 +10,8 @@ from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.meeting import Item, Room
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, Hall, present
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import DISCUSSION, HA, SITTING, council
-from tests.delegate_ui.test_look import looked_over
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LEADS = "D15"  # of the same delegate group as HA

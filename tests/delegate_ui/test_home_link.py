@@ -3,7 +3,7 @@
 import pytest
 
 from hub.meeting.votes.vote_end import CloseVote
-from tests.delegate_ui.test_look import VOTING, dressed
+from tests.delegate_ui.look_helpers import VOTING, dressed
 
 pytestmark = pytest.mark.slow
 

@@ -16,6 +16,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import pictured
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE, Hall, Tablet
+from tests.delegate_ui.look_helpers import ARTEFACTS, TALKING, VOTING, looked_over
 from tests.delegate_ui.sitting import (
     CHAIR,
     DISCUSSION,
@@ -26,7 +27,6 @@ from tests.delegate_ui.sitting import (
     SITTING,
     council,
 )
-from tests.delegate_ui.test_look import ARTEFACTS, TALKING, VOTING, looked_over
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

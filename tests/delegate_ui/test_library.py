@@ -5,8 +5,8 @@ from playwright.async_api import expect
 
 from hub.meeting.votes.vote_end import CloseVote
 from tests.delegate_ui.conftest import RESTED, Hall
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import TALKING
-from tests.delegate_ui.test_look import looked_over
 from tests.office.documents.papers import papers_in
 from tests.office.library.search.samples import QUESTION, TEA, add_checked
 

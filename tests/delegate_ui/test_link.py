@@ -21,8 +21,8 @@ from tests.delegate_ui.conftest import (
     Tablet,
     present,
 )
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, RESOLUTION_TITLE, SITTING
-from tests.delegate_ui.test_look import looked_over
 from tests.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]

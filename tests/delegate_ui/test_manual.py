@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.chair_console.test_manual import reads, searches
+from tests.chair_console.manual_helpers import reads, searches
 from tests.delegate_ui.conftest import Hall
-from tests.delegate_ui.test_look import VOTING, dressed, looked_over
+from tests.delegate_ui.look_helpers import VOTING, dressed, looked_over
 
 pytestmark = pytest.mark.slow
 

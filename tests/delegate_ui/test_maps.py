@@ -9,15 +9,15 @@ from office.documents.pipeline import erase
 from office.documents.tables import tiles
 from office.kit.files.tables import files
 from tests.delegate_ui.keeping import keeps_all, until
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import TALKING, at_page, row
 from tests.delegate_ui.sitting import DISCUSSION
-from tests.delegate_ui.test_look import looked_over
 from tests.machine import needs
 from tests.office.documents.intake.files import until as wait_until
 from tests.office.documents.papers import papers_in
 from tests.office.documents.pipeline.mill import Mill
 from tests.office.documents.pipeline.samples import map_pdf
-from tests.office.documents.rendering.test_tiles import text_on
+from tests.office.documents.rendering.tiles_helpers import text_on
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180), needs("tesseract")]
 

@@ -4,8 +4,8 @@ import pytest
 
 from tests.browsing import looks
 from tests.delegate_ui.conftest import RESTED, Hall
-from tests.delegate_ui.test_elections import opened
-from tests.delegate_ui.test_look import dressed, looked_over
+from tests.delegate_ui.elections_helpers import opened
+from tests.delegate_ui.look_helpers import dressed, looked_over
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

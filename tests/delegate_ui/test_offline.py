@@ -25,24 +25,17 @@ from tests.delegate_ui.keeping import (
     switched_on,
     until,
 )
+from tests.delegate_ui.look_helpers import dressed, looked_over
+from tests.delegate_ui.noting import OUTBOX, types
+from tests.delegate_ui.offline_helpers import readable_in
 from tests.delegate_ui.reading import DRAFT, TALKING, at_page, from_contents, paperless, reads, row
 from tests.delegate_ui.sitting import DISCUSSION, HA, SON
-from tests.delegate_ui.test_look import dressed, looked_over
-from tests.delegate_ui.test_notes import OUTBOX, types
 from tests.hub.served import by_command
 from tests.machine import needs
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 WORKERS = "async () => (await navigator.serviceWorker.getRegistrations()).length"
-
-
-def readable_in(profile: Path, *texts: str) -> list[Path]:
-    """Return the files of a browser's stores in which one of the texts stands in the clear."""
-    sought = [text.encode(code) for text in texts for code in ("utf-8", "utf-16-le")]
-    files = [file for file in profile.rglob("*") if file.is_file() and "Session" not in str(file)]
-    assert any("IndexedDB" in str(file) for file in files)
-    return [file for file in files if any(text in file.read_bytes() for text in sought)]
 
 
 async def reads_and_searches(tablet: Tablet) -> None:

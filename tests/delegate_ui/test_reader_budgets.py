@@ -17,45 +17,20 @@ from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from office.documents.rules import Kind
-from tests.browsing import ROOT, pictured
-from tests.budgets import PHONE, TABLETS, Budget, over_budget
+from tests.budgets import PHONE, TABLETS
 from tests.delegate_ui.conftest import RESTED, Hall
+from tests.delegate_ui.reader_budgets_helpers import (
+    ARTEFACTS,
+    faults_of,
+)
 from tests.delegate_ui.reading import LONG_PAGES, paperless, revise_and_compare
 from tests.delegate_ui.sitting import HA, RESOLUTION, SECRETARY
-from tests.layout import Size, faults_at, layout_faults
+from tests.layout import Size, faults_at
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 
-ARTEFACTS = ROOT / "artefacts/reader"
-BARS = ".top, .rd-tools, .af-edge, .edge:not(.af-edge *)"
-# Toolbar and edge stand side by side, but the bars' share counts both.
-ON_TABLET = Budget(BARS, most_bars=0.3, most_controls=14, content=".rd-pages", least_content=0.75)
-# On a phone they have a row each, and a speaker is also offered to present.
-ON_PHONE = Budget(BARS, most_bars=0.3, most_controls=10, content=".rd-pages", least_content=0.6)
 DOUBLED_TEXT = (Size(1180, 820, 32), Size(820, 1180, 32), Size(844, 390), Size(390, 844, 32))
-ROWS = "(bars) => new Set(bars.map((bar) => Math.round(bar.getBoundingClientRect().top))).size"
 LINES = "(one) => Math.round(one.offsetHeight / parseFloat(getComputedStyle(one).lineHeight))"
-
-
-async def faults_of(
-    page: Page, phase: str, sizes: tuple[Size, ...] = (*TABLETS, PHONE), *, one_row: bool = False
-) -> list[str]:
-    """Return how the reader exceeds its budget at each ordinary size."""
-    faults = []
-    for size in sizes:
-        label = f"{phase}-{size.width}x{size.height}"
-        await page.set_viewport_size({"width": size.width, "height": size.height})
-        on_phone = (
-            ON_PHONE._replace(least_content=0.75) if phase.startswith("reading") else ON_PHONE
-        )
-        budget = on_phone if size == PHONE else ON_TABLET
-        found = [*await over_budget(page, budget), *await layout_faults(page)]
-        rows = await page.locator(".rd-tools, .page > .edge").evaluate_all(ROWS)
-        if one_row and size != PHONE and rows > 1:
-            found.append("the toolbar and the edge take two rows")
-        faults += [f"{label}: {fault}" for fault in found]
-        await pictured(page, ARTEFACTS / f"{label}.png")
-    return faults
 
 
 async def faults_with_doubled_text(page: Page, phase: str) -> list[str]:

@@ -12,6 +12,7 @@ from office.documents.content import GRID
 from office.documents.tables import paper_items
 from tests.browsing import looks
 from tests.delegate_ui.conftest import PHONE, RESTED, Hall, Tablet
+from tests.delegate_ui.look_helpers import dressed, looked_over
 from tests.delegate_ui.reading import (
     DRAFT,
     SCROLLED,
@@ -26,7 +27,6 @@ from tests.delegate_ui.reading import (
     turn,
 )
 from tests.delegate_ui.sitting import DISCUSSION, HA
-from tests.delegate_ui.test_look import dressed, looked_over
 from tests.office.documents.papers import drawn
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

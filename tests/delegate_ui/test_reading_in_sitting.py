@@ -11,6 +11,7 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from tests.delegate_ui.conftest import RESTED, Hall, Tablet
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import (
     DRAFT,
     at_page,
@@ -23,7 +24,6 @@ from tests.delegate_ui.reading import (
     searches,
 )
 from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
-from tests.delegate_ui.test_look import looked_over
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(120)]
 

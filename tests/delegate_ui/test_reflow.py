@@ -10,6 +10,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from office.documents.tables import pages
 from tests.delegate_ui.conftest import PHONE, Hall, Tablet
 from tests.delegate_ui.keeping import keeps_all
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.noting import marks, types
 from tests.delegate_ui.reading import (
     DRAFT,
@@ -22,7 +23,6 @@ from tests.delegate_ui.reading import (
     turn,
 )
 from tests.delegate_ui.sitting import DISCUSSION, SITTING
-from tests.delegate_ui.test_look import looked_over
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

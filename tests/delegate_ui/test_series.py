@@ -10,8 +10,8 @@ from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.delegate_ui.conftest import OPENED, OTHERS, PHONE, PORTRAIT, Hall, present
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, YEN
-from tests.delegate_ui.test_look import looked_over
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 LIST = PrepareSeries(

@@ -8,32 +8,24 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.personnel.sheet_setup import PrepareRating
-from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, Hall, Tablet, present
-from tests.delegate_ui.sitting import HA, RESOLUTION, SON, name_of
-from tests.delegate_ui.test_look import looked_over
+from tests.delegate_ui.conftest import OPENED, OTHERS, Hall, present
+from tests.delegate_ui.look_helpers import looked_over
+from tests.delegate_ui.sheet_helpers import (
+    TITLE,
+    gold,
+    kept,
+    mark,
+    marked_by_keyboard,
+    persons,
+)
+from tests.delegate_ui.sitting import HA, RESOLUTION, SON
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 VOTING = (OPENED, present(*OTHERS, HA), (OPENED[0], StartItem(item=RESOLUTION)))
-TITLE = (
-    "Lấy phiếu tín nhiệm đối với người giữ chức vụ do Hội đồng nhân dân tỉnh Nghệ\u00a0An khóa "
-    "XVIII, nhiệm kỳ 2021 - 2026 bầu"
-)
-POSTS = (
-    "Phó Chủ tịch Hội đồng nhân dân tỉnh",
-    "Ủy viên Ủy ban nhân dân tỉnh, Giám đốc Sở Nông nghiệp và Môi trường",
-    "Trưởng Ban Văn hóa - Xã hội Hội đồng nhân dân tỉnh",
-)
-KEPT = "sessionStorage.getItem('nghitruong.sheet')"
-
-
-def persons(count: int = 30) -> tuple[SheetLine, ...]:
-    """Return so many office-holders with invented names."""
-    return tuple(SheetLine(name=name_of(n), posts=POSTS[n % 3]) for n in range(count))
 
 
 async def rated(hall: Hall, count: int = 30) -> str:
@@ -43,34 +35,6 @@ async def rated(hall: Hall, count: int = 30) -> str:
     vote = str((await hall.ask(asked))["number"])
     await hall.ask(OpenVote(vote=vote))
     return vote
-
-
-async def mark(tablet: Tablet, row: int, word: str) -> None:
-    """Mark one person."""
-    await tablet.page.locator(f"#line-{row}").get_by_role("button", name=word, exact=True).click()
-
-
-async def gold(tablet: Tablet, words: str) -> None:
-    """Press the ballot's gold key once it means this, and its rest after that change is over."""
-    key = tablet.page.locator(".cover .edge .gold")
-    await key.get_by_text(words).wait_for()
-    await tablet.page.evaluate(RESTED)
-    await key.click()
-
-
-async def kept(tablet: Tablet) -> str | None:
-    """Return what the tablet keeps of the ballot."""
-    found: str | None = await tablet.page.evaluate(KEPT)
-    return found
-
-
-async def marked_by_keyboard(tablet: Tablet, persons: int) -> None:
-    """Mark everybody with the digits, which go on by themselves."""
-    await tablet.says(f"Đã đánh dấu 0/{persons} người")
-    await tablet.page.locator("#line-0 button").first.focus()
-    for row in range(persons):
-        await tablet.page.keyboard.press(str(row % 3 + 1))
-    await tablet.says(f"Đã đánh dấu {persons}/{persons} người")
 
 
 async def test_thirty_persons_by_keyboard_then_looked_back_on_and_sent(hall: Hall) -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.delegate_ui.test_floor import TALKING
+from tests.delegate_ui.floor_helpers import TALKING
 
 pytestmark = pytest.mark.slow
 DRAFT = "Chưa nhất trí với báo cáo."

@@ -10,19 +10,15 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.delegate_ui import boxing
 from tests.delegate_ui.boxing import a_council, at_step, code_on, seated
-from tests.delegate_ui.test_look import looked_over
-from tests.delegate_ui.test_sheet import gold, kept, marked_by_keyboard
+from tests.delegate_ui.look_helpers import looked_over
+from tests.delegate_ui.sheet_helpers import gold, kept, marked_by_keyboard
+from tests.delegate_ui.verifiable_helpers import MEMBER, VOTER, reads
 from tests.hub.verifiable.council import MEMBERS
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
-VOTER, MEMBER = "A20", MEMBERS[0]
 KEYS = "Object.keys(localStorage).filter((name) => name.includes('.box.key.')).length"
 NO_STORAGE = "Storage.prototype.setItem = () => { throw new DOMException('full'); }"
-
-
-async def reads(tablet, words):
-    await tablet.page.get_by_text(words).locator("visible=true").first.wait_for()
 
 
 async def confirms(tablet, words):

@@ -7,9 +7,9 @@ from tests.browsing import looks
 from tests.budgets import over_budget
 from tests.delegate_ui import boxing
 from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
-from tests.delegate_ui.test_look import SIZES, looked_over
-from tests.delegate_ui.test_sheet import gold
-from tests.delegate_ui.test_verifiable import MEMBER, reads
+from tests.delegate_ui.look_helpers import SIZES, looked_over
+from tests.delegate_ui.sheet_helpers import gold
+from tests.delegate_ui.verifiable_helpers import MEMBER, reads
 from tests.hub.verifiable.council import MEMBERS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]

@@ -14,6 +14,7 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, pictured
 from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, Hall, Tablet, present
+from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -23,7 +24,6 @@ from tests.delegate_ui.sitting import (
     RESOLUTION,
     RESOLUTION_TITLE,
 )
-from tests.delegate_ui.test_look import looked_over
 
 pytestmark = pytest.mark.timeout(60)
 

@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from hub.auth.service import Door
 from hub.meeting.kinds import Form, SubjectKind
@@ -15,7 +15,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
-from tests.browsing import ROOT, grave, pictured
+from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.reading import (
     DRAFT,
@@ -24,27 +24,17 @@ from tests.delegate_ui.reading import (
     paperless,
 )
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, SECRETARY, TECHNICIAN
+from tests.delegate_ui.vote_texts_helpers import PICTURES, screen
 from tests.office.documents.dossiers.sittings import work_off
-from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
-PICTURES = ROOT / "artefacts/vote-texts"
 SECOND = [text.replace("10.000", "12.000").replace(" từ ngày ký", "") for text in DRAFT]
 IS_WHOLE = "(it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 2"
 # The hub of these tests records nothing, so the mark is put where it would stand.
 RECORDING = """(it) => it.insertAdjacentHTML(
   'afterbegin', '<em class="tag rec"><span class="rec-long">Đang ghi âm, ghi hình</span>' +
   '<span class="rec-short">Đang ghi</span></em>')"""
-
-
-async def screen(hall: Hall, person: str, path: str) -> Page:
-    context = await hall.context(person, (1366, 768), door=Door.DESK, device=path)
-    await context.add_cookies([{"name": "nt-language", "value": "vi", "url": hall.hub.url}])
-    page = await context.new_page()
-    page.set_default_timeout(PATIENCE_MS)
-    await page.goto(hall.hub.url + path)
-    return page
 
 
 async def test_a_vote_keeps_its_version_on_every_screen(hall: Hall) -> None:

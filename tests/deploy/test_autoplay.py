@@ -2,27 +2,17 @@
 
 import json
 import os
-import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.browsing import ROOT
-from tests.pace import PATIENCE
+from tests.deploy.autoplay_helpers import autoplay
 
 pytestmark = pytest.mark.slow
 
 HUB, OTHER = "https://hoidong.example:8000", "https://other.example"
 FIREFOX = "etc/firefox/policies/policies.json"
-
-
-def autoplay(root: Path, *words: str) -> subprocess.CompletedProcess[str]:
-    """Run it on a machine whose files lie in this folder."""
-    command, env = [str(ROOT / "deploy/autoplay"), *words], os.environ | {"DESTDIR": str(root)}
-    return subprocess.run(
-        command, env=env, capture_output=True, text=True, timeout=PATIENCE, check=False, umask=0o77
-    )
 
 
 def read(file: Path) -> Any:

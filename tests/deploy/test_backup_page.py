@@ -4,20 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.deploy.backup_page_helpers import BEFORE, COMMAND, DATA, serves
 from tests.pcs import PC, some_pcs, typed_in
 from tests.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(400)]
 
 READY_SECONDS = 60.0
-DATA = "/var/lib/nghitruong"
-COMMAND = "/opt/nghitruong/bin/nghitruong"
-BEFORE = f"""
-    id nghitruong 2>/dev/null || useradd --system --home-dir {DATA} nghitruong
-    cp deploy/systemd/nghitruong.service /etc/systemd/system/
-    systemctl daemon-reload
-    cp -r deploy /opt/nghitruong/
-"""
 
 # As docs/operate/cluster.md sets it up: whoever comes by the socket is who the system says.
 SHARED = """
@@ -41,12 +34,6 @@ def pcs() -> Iterator[tuple[PC, PC]]:
         for pc in (old, new):
             pc.done(BEFORE)
         yield old, new
-
-
-def serves(pc: PC) -> bool:
-    """Say whether a PC's hub can record."""
-    ready = "curl -sk -o /dev/null -w '%{http_code}' https://localhost:8000/readyz"
-    return "200" in pc.run(ready).stdout
 
 
 def roots(pc: PC) -> str:

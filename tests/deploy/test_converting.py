@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.deploy.test_backup_page import COMMAND, DATA
+from tests.deploy.backup_page_helpers import COMMAND, DATA
 from tests.office.documents.pipeline.samples import PROSE, docx_of
 from tests.pcs import some_pcs
 

@@ -24,12 +24,12 @@ from nghitruong.demo.screen import SocketScreen
 from office.kit.tables.limits import FILE_LIMIT
 from office.session.rehearsing import views as rehearsing
 from tests.deploy.guides import shown
-from tests.deploy.test_units import complaints
+from tests.deploy.units_helpers import complaints
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.placed import PlacedHub
 from tests.machine import needs
 from tests.office.secretariat import Visitor
-from tests.office.session.importing.test_views import IMPORT, session_file
+from tests.office.session.importing.views_helpers import IMPORT, session_file
 from tests.places import Place, at, places
 from tests.servers import open_to_other_users, wait_until
 

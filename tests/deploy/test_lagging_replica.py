@@ -20,8 +20,8 @@ from hub.record.folder import RecordLocation, verify_session
 from office.admin.health.installation import Installation
 from office.admin.health.runner import run_checks
 from tests.cluster import a_cluster
-from tests.deploy.test_standby import machines
-from tests.deploy.test_standby_desk import page_of, shown
+from tests.deploy.standby_desk_helpers import page_of, shown
+from tests.deploy.standby_helpers import machines
 from tests.failures import expects_error
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub

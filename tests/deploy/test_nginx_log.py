@@ -14,7 +14,7 @@ from tests.deploy.guides import shown
 from tests.hub.served import closed_port
 from tests.machine import needs
 from tests.pace import PATIENCE
-from tests.portal.test_process import is_free
+from tests.portal.helpers import is_free
 from tests.ports import free_port
 from tests.servers import wait_until
 

@@ -3,31 +3,33 @@
 import asyncio
 import json
 import re
-import shutil
-import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 from playwright.async_api import async_playwright
 
-from scripts import package
 from scripts.environment import VERSION
 from tests.browsing import QUICK
-from tests.docs.debian import PERSON, SOURCES, Machine, bootstrap
-from tests.docs.table import CONVERTERS, DATA, ONE_READY
-from tests.machine import require
+from tests.deploy.package_helpers import (
+    INSTALL,
+    Layers,
+    booted,
+    deb,
+    debian,
+    disk,
+    run,
+    sessions,
+    wait_for,
+)
+from tests.docs.debian import PERSON, SOURCES, Machine
+from tests.docs.table import DATA, ONE_READY
 from tests.office.documents.pipeline.samples import PROSE, docx_of
 from tests.office.setup.journey import first_ballot
-from tests.places import Place, places
+
+__all__ = ["deb", "debian", "disk"]
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 
-Layers = tuple[Path, ...]
-SECONDS = 180
-DEB = "/srv/nghitruong.deb"
-INSTALL = f"NGHITRUONG_LANGUAGE=en apt-get install --reinstall --no-install-recommends {DEB}"
 BEFORE_UPGRADE = "/var/backups/nghitruong-upgrade"
 DISK = "/media/nghitruong/SAOLUU-*"
 AUTHORITIES = "/usr/local/share/ca-certificates"
@@ -51,70 +53,12 @@ START_RELEASE = f"""
 """
 
 
-def run(pc: Machine, script: str, user: str = "root", *, online: bool = False) -> str:
-    """Run a script that must succeed, and return its output."""
-    done = pc.type(f"(set -e\n{script}\n)", user, online=online)
-    assert done.status == 0, done.told + pc.type("journalctl -n 40 -u 'nghi*'", "root").told
-    return done.told.strip()
-
-
-def wait_for(pc: Machine, condition: str) -> None:
-    run(pc, f"for _ in $(seq {SECONDS}); do {condition} 2>/dev/null && exit; sleep 1; done; false")
-
-
-def sessions(pc: Machine, data: str = DATA) -> list[str]:
-    """Return the digests of a verified record."""
-    return re.findall("[0-9a-f]{64}", run(pc, f"nghitruong verify --data {data}").splitlines()[0])
-
-
-@pytest.fixture(scope="module")
-def deb() -> Iterator[Path]:
-    require("debootstrap", "containers", "systemd-nspawn", "loop devices", "chromium")
-    with tempfile.TemporaryDirectory(prefix="nt-package-") as folder:
-        yield package.build(Path(folder))
-
-
-@pytest.fixture(scope="module")
-def debian(deb: Path) -> Layers:
-    """A Debian with what the package depends on, the converters and pkexec."""
-    return add_dependencies(deb, deb.parent / "dependencies", bootstrap(deb.parent / "debian"))
-
-
-def add_dependencies(deb: Path, folder: Path, clean: Path) -> Layers:
-    depends = package.run("dpkg-deb", "--field", deb, "Depends").replace("\n", "")
-    with Machine(folder, clean) as pc:
-        run(pc, f"apt-get satisfy --no-install-recommends '{depends}'", online=True)
-        run(pc, f"{CONVERTERS} pkexec", online=True)
-    return pc.layers
-
-
 @pytest.fixture(scope="module")
 def released(deb: Path, debian: Layers) -> Layers:
     """A Debian with the program of the last release before the package."""
     with Machine(deb.parent / "released", *debian) as pc:
         run(pc, FETCH_RELEASE, online=True)
     return pc.layers
-
-
-@pytest.fixture
-def disk(tmp_path: Path) -> Iterator[str]:
-    """The device of an empty disk, whose label is no safe name for a folder."""
-    package.run("mkfs.ext4", "-q", "-L", "../SAO LUU", tmp_path / "disk", "2G")
-    device = package.run("losetup", "--find", "--show", tmp_path / "disk")
-    yield device
-    package.run("losetup", "--detach", device)
-
-
-@contextmanager
-def booted(deb: Path, below: Layers, *options: str) -> Iterator[tuple[Machine, Place]]:
-    """Boot a PC on a network that leads nowhere, with the package's file on it."""
-    with places(2) as (place, hall), tempfile.TemporaryDirectory(dir=deb.parent) as folder:
-        place.connect(hall)
-        place.take("192.168.10.2/24")
-        network = f"--network-namespace-path=/run/netns/{place.name}"
-        with Machine(Path(folder), *below, options=(network, *options)) as pc:
-            shutil.copy(deb, f"{folder}/root{DEB}")
-            yield pc, place
 
 
 def test_takeover_upgrade_and_removal_keep_the_data(deb: Path, released: Layers) -> None:

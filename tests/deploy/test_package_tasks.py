@@ -14,7 +14,7 @@ from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import a_hub
 from tests.machine import needs
 from tests.nghitruong.province.served import a_province
-from tests.releases.test_opening import unpack
+from tests.releases.opening_helpers import unpack
 
 pytestmark = pytest.mark.slow
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.deploy.test_backup_page import BEFORE, COMMAND, DATA, serves
+from tests.deploy.backup_page_helpers import BEFORE, COMMAND, DATA, serves
 from tests.pcs import PC, some_pcs
 from tests.servers import wait_until
 

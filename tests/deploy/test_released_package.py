@@ -32,19 +32,16 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.communes import OVERDUE
 from scripts import package
 from scripts.environment import VERSION
-from tests.deploy.records import Records, differences, read_records
-from tests.deploy.test_package import (  # noqa: F401, fixtures
+from tests.deploy.package_helpers import (
     INSTALL,
     SECONDS,
     Layers,
     booted,
-    deb,
-    debian,
-    disk,
     run,
     sessions,
     wait_for,
 )
+from tests.deploy.records import Records, differences, read_records
 from tests.docs.debian import Machine
 from tests.docs.pages import commands
 from tests.docs.table import DATA, ONE_READY

@@ -23,14 +23,17 @@ from nghitruong.demo.screen import ANSWER_SECONDS, Refusal, SocketScreen, Unansw
 from office.kit.database.backup import verify_office
 from office.kit.files.store import open_store
 from tests.cluster import a_cluster
+from tests.deploy.standby_helpers import machines
 from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.served import Hub
-from tests.nghitruong.cli.test_office_backup import work
+from tests.nghitruong.cli.office_backup_helpers import work
 from tests.servers import wait_until
-from tests.standby import Machine, both, two_machines
+from tests.standby import Machine, both
+
+__all__ = ["machines"]
 
 pytestmark = [
     pytest.mark.slow,
@@ -43,17 +46,6 @@ pytestmark = [
 NOTICED_SECONDS = 15.0
 WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"
 REASON = "Máy dự phòng hỏng nguồn"
-
-
-@pytest.fixture
-def machines() -> Iterator[tuple[Machine, Machine]]:
-    first, second = Machine(), Machine(blank=True)
-    try:
-        two_machines(first, second)
-        yield first, second
-    finally:
-        first.close()
-        second.close()
 
 
 @pytest.fixture

@@ -4,17 +4,15 @@ import asyncio
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Browser, Page
+from playwright.async_api import Browser
 
-from hub.auth.service import Door
-from tests.browsing import ROOT, grave, pictured
 from tests.cluster import a_cluster
-from tests.deploy.test_standby import machines
+from tests.deploy.standby_desk_helpers import page_of, shown
+from tests.deploy.standby_helpers import machines
 from tests.failures import expects_error
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
-from tests.hub.served import Hub
 from tests.standby import Machine, both
 
 __all__ = ["machines"]
@@ -25,26 +23,7 @@ pytestmark = [
     expects_error("Error closing cursor: OperationalError", always=False),
 ]
 
-ARTEFACTS = ROOT / "artefacts/standby"
 REASON = "Máy dự phòng hỏng nguồn, đồng chí Chủ tịch đã đồng ý"
-
-
-async def page_of(browser: Browser, hub: Hub, person: str, path: str) -> Page:
-    """Open a page for somebody who is signed in at the desk."""
-    context = await browser.new_context(viewport={"width": 1366, "height": 768})
-    cookies = hub.cookies(person, Door.DESK) | {"nt-language": "vi", "nt-theme": "light"}
-    await context.add_cookies([{"name": n, "value": v, "url": hub.url} for n, v in cookies.items()])
-    page = await context.new_page()
-    page.set_default_timeout(20_000)
-    await page.goto(f"{hub.url}{path}")
-    return page
-
-
-async def shown(page: Page, name: str) -> None:
-    """Keep a picture, and find nothing that shuts anybody out."""
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
-    await pictured(page, ARTEFACTS / f"{name}.png")
-    assert await grave(page) == []
 
 
 @pytest.mark.long

@@ -10,13 +10,13 @@ import pytest
 from hub.systemd import STOPPED
 from nghitruong.__main__ import parser
 from tests.deploy.guides import DOCS
+from tests.deploy.units_helpers import complaints
 from tests.machine import needs
 
 pytestmark = pytest.mark.slow
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 UNITS = sorted((DEPLOY / "systemd").iterdir())
-NOT_INSTALLED = re.compile(r"Command /opt/nghitruong/\S+ is not executable")
 EDGE = DEPLOY / "systemd" / "nghitruong-edge@.service"
 
 
@@ -37,16 +37,6 @@ def test_every_service_stays_confined(tmp_path: Path, unit: Path) -> None:
     command = ["systemd-analyze", "security", "--offline=true", f"--threshold={tenths}", str(copy)]
     told = subprocess.run(command, capture_output=True, text=True, timeout=20, check=False)
     assert told.returncode == 0, told.stdout
-
-
-def complaints(unit: Path) -> list[str]:
-    """Return what systemd finds wrong with a unit, but that its programme is not here."""
-    told = subprocess.run(
-        ["systemd-analyze", "verify", str(unit)],
-        capture_output=True, text=True, timeout=20, check=False,
-    )  # fmt: skip
-    own = [line for line in told.stderr.splitlines() if unit.stem.partition("@")[0] in line]
-    return [line for line in own if not NOT_INSTALLED.search(line)]
 
 
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.name)

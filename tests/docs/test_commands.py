@@ -12,7 +12,7 @@ import pytest
 
 from scripts.conventions.manual import is_for_users
 from tests.browsing import ROOT
-from tests.deploy.test_standby_page import type_the_page
+from tests.deploy.standby_page_helpers import type_the_page
 from tests.docs.pages import FENCE, NOT_TYPED, PAGES, SESSION, TYPED, commands, steps
 from tests.docs.reader import Reader
 from tests.docs.table import BEFORE, BEGINS, ENDS, LEFT_OUT, ON_TWO_PCS, SECTIONS, THEN

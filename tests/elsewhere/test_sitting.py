@@ -25,13 +25,13 @@ from tests.media.at_home import (
     opens_microphone,
 )
 from tests.media.clips.tones import heard
-from tests.media.engines.test_browsers import a_tone
-from tests.media.screens.test_afar import entered, let_in
+from tests.media.engines.helpers import a_tone
+from tests.media.screens.afar_helpers import entered, let_in
 from tests.office.secretariat import ONE, read_pdf
-from tests.office.session.people.test_cards import pin_on
+from tests.office.session.people.helpers import pin_on
 from tests.places import places
 from tests.servers import wait_until
-from tests.test_whole_sitting import cast
+from tests.whole_sitting_helpers import cast
 
 LONGEST = 1800  # seconds
 # Alone, because beside other tests the installation and the sitting exceed CI's limit.

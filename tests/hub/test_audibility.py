@@ -25,7 +25,7 @@ from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.sound_frames import Capture, MicrophoneState, MuteDisplay
 from tests.hub.meeting.discussions import ORDER, room, speech
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, START, Sitting85
 
 WHO, PARTY = "A82", "person/A82"

@@ -18,7 +18,7 @@ from hub.app.address_monitor import AddressMonitor
 from hub.app.connection_limits import HEAD_SECONDS
 from hub.settings import Settings
 from nghitruong.app.server import OPTIONS, Server, do_nothing, listen_options, tls_options
-from tests.hub.test_listener import CLIENT, greeting
+from tests.hub.listener_helpers import CLIENT, greeting
 from tests.pace import PATIENCE
 from tests.ports import free_port
 

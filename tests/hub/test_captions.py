@@ -10,13 +10,9 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL, SECOND, Command
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.sitting.closed import DecidePrivacy
-from hub.meeting.sitting.session import OpenSitting
-from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.meeting import Meeting
 from nghitruong.app.caption_child import Window, samples_in
 from nghitruong.app.captions import current_turn
@@ -25,14 +21,14 @@ from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.ml_models import store
 from tests.hub.auth.hall import THE_HUB
-from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.hub.captions_helpers import CLOSE, SPEAKING, captioning
+from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub, by_command
 from tests.media.clips.tones import BEGAN, Recording, tone
 from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen
 from tests.nghitruong.edge.conftest import Halls, halls
 from tests.nghitruong.edge.edges import Edge, wall
-from tests.office.record.recordings.recorded import HERE
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import SENTENCE, spoken
 from tests.pace import PATIENCE
@@ -40,22 +36,6 @@ from tests.ports import free_port
 
 __all__ = ["halls", "model"]
 pytestmark = pytest.mark.timeout(180)
-
-SPEAKING = (
-    (CLERK, HERE),
-    (CHAIR, OpenSitting(sitting="B1")),
-    (CHAIR, StartItem(item="2")),
-    (CHAIR, GiveFloorTo(person="A5")),
-)
-CLOSE = DecidePrivacy(sitting="B1", closed=True, reason="công tác nhân sự")
-
-
-def captioning(hub: Hub, model: Path | str) -> None:
-    """Start a hub whose recording already holds the next minute and a half."""
-    hub.environment |= {"NGHITRUONG_SPEECH_MODEL": str(model), "NGHITRUONG_SPEECH_CAPTIONS": "true"}
-    recording = Recording(hub.doors.settings.recordings_dir / "1" / "B1", hub.clock.now())
-    recording.voice("r-hall", 0, spoken() * 40)
-    hub.start()
 
 
 def watching(at: Hub | Edge, kind: str, cookies: dict[str, str] | None = None) -> HybridScreen:

@@ -21,9 +21,9 @@ from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.proof import VerifiedSession
 from hub.record.replay import Step
+from tests.hub.everything_helpers import Glass, House
 from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.confidences import Confidences
-from tests.hub.test_everything import Glass, House
 
 RUNS, ASKS, LOOK_EVERY = 8, 400, 25
 TURNS = 0.04  # how likely the chair closes or opens the doors at each step

@@ -20,10 +20,10 @@ from hub.meeting.votes import effective_results, vote_shapes
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.screens import Screen
+from tests.hub.everything_helpers import Glass, House, live_through
 from tests.hub.meeting.anybody import Crowd
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.meeting.voting import PRESENT_80, Voting
-from tests.hub.test_everything import Glass, House, live_through
 
 VIEWERS = {CHAIR: ViewerKind.DESK, "W1": ViewerKind.HALL, "W2": ViewerKind.HALL}
 VIEWERS |= dict.fromkeys(("A5", "A6", "A7"), ViewerKind.FLOOR)

@@ -17,38 +17,21 @@ from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.cluster import a_cluster
-from tests.failures import expects_error
+from tests.hub.disk_helpers import FILES, MEGABYTES, disk, pytestmark
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import Hub, a_hub
 from tests.hub.web.guests import Guest
-from tests.machine import needs, require
+from tests.machine import require
 from tests.pace import PATIENCE, Pace
 from tests.servers import Disk, Postgres, running, wait_until
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.no_cover,
-    pytest.mark.timeout(120),
-    needs("mounts"),
-    expects_error("the disk is full|nothing was recorded", always=False),
-]
+__all__ = ["disk", "pytestmark"]
 
-MEGABYTES, FILES = 24, 64
+
 ASKED = 30  # one after the other: what came and went with each would be seen
 NOTICED_SECONDS = BACK_SECONDS = 5.0
 Turn = tuple[str, str, int]
-
-
-@pytest.fixture
-def disk(tmp_path: Path) -> Iterator[Disk]:
-    folder = tmp_path / "disk"
-    folder.mkdir()
-    made = Disk(folder, MEGABYTES)
-    try:
-        yield made
-    finally:
-        made.close()
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ import json
 import re
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -20,17 +20,22 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
 from nghitruong.app.metrics import MEASURES, PREFIX
 from nghitruong.demo.screen import Refusal
+from tests.hub.figures_helpers import (
+    TOKEN,
+    asked,
+    of,
+    one,
+    scraped,
+    series,
+    until,
+)
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, TECHNICIAN
 from tests.hub.rude import Rude, never_reading, text
 from tests.hub.served import DOORS, Hub, a_hub
 from tests.pace import PATIENCE
 
-TOKEN = "a-token-that-a-scraper-brings-with-it"
 GUIDE = Path(__file__).parents[2] / "docs/operate/watching.md"
-EVERY_SECONDS = 0.1
-
-Series = dict[tuple[str, frozenset[tuple[str, str]]], float]
 
 
 @pytest.fixture
@@ -39,49 +44,6 @@ def hub(tmp_path: Path) -> Iterator[Hub]:
     with a_hub(tmp_path, ForkedHub, **named) as made:
         made.prepare()
         yield made.start()
-
-
-async def asked(hub: Hub, path: str, person: str = "", **headers: str) -> Any:
-    """Return the answer to whoever asks for a page."""
-    cookies = hub.cookies(person, Door.DESK) if person else {}
-    async with AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser:
-        return await browser.get(path, headers=headers)
-
-
-async def scraped(hub: Hub) -> str:
-    answer = await asked(hub, "/metrics", authorization=f"Bearer {TOKEN}")
-    assert answer.status_code == 200
-    return str(answer.text)
-
-
-def series(scrape: str) -> Series:
-    """Return every number of a scrape by its name and labels."""
-    families = text_string_to_metric_families(scrape)
-    return {
-        (sample.name.removeprefix(PREFIX), frozenset(sample.labels.items())): sample.value
-        for family in families
-        for sample in family.samples
-    }
-
-
-def of(found: Series, name: str, **labels: str) -> float:
-    return found.get((name, frozenset(labels.items())), 0.0)
-
-
-async def until(hub: Hub, true: Callable[[Any], bool], person: str = TECHNICIAN) -> Any:
-    """Ask as the technician's page does until it shows what is wanted."""
-    cookies = hub.cookies(person, Door.DESK)
-    async with (
-        asyncio.timeout(PATIENCE),
-        AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser,
-    ):
-        while not true(now := (await browser.get("/watch/now")).json()):  # noqa: ASYNC110
-            await asyncio.sleep(EVERY_SECONDS)  # as the page does
-    return now
-
-
-def one(now: Any, person: str) -> Any:
-    return next((row for row in now["devices"] if row["person"] == person), {})
 
 
 async def test_a_scraper_reads_what_the_hub_did(hub: Hub) -> None:

@@ -1,39 +1,15 @@
 """Whenever a screen joins a hub or an edge, its snapshot comes first, compressed if it asks."""
 
-import json
 import random
-import zlib
 from collections import Counter
 
 from hub import wire
-from hub.compression import PIECE_BYTES, compressed_snapshot
+from hub.compression import compressed_snapshot
 from hub.screens import NO_DIGESTS, Screen
-from nghitruong.edge.mirror import texts_in
+from tests.hub.everything_helpers import LOOKERS, live_through
+from tests.hub.joining_helpers import OUTDATED, Newcomer, inflated
 from tests.hub.meeting.anybody import Crowd
-from tests.hub.test_everything import LOOKERS, Glass, live_through
-from tests.nghitruong.edge.test_any_sitting import EdgeHouse
-
-OUTDATED = frozenset({"axke-WAQDmms"})  # the screen returns, and holds nothing of use
-
-
-def inflated(frames):
-    *pieces, last = texts_in(b"".join(frames))
-    assert last == b""
-    assert max(map(len, pieces)) <= PIECE_BYTES
-    return zlib.decompress(b"".join(pieces), -zlib.MAX_WBITS)
-
-
-class Newcomer(Glass):
-    pieces = ()
-
-    def write(self, data):
-        if data.startswith(b"\x82"):
-            self.pieces += (data,)
-            if [*texts_in(data)][-1]:
-                return
-            data, self.pieces = wire.frame(inflated(self.pieces)), ()
-        assert self.parts or json.loads(next(texts_in(data)))["say"] == "snapshot"
-        super().write(data)
+from tests.nghitruong.edge.helpers import EdgeHouse
 
 
 class BusyDoor(EdgeHouse):

@@ -4,7 +4,7 @@ import asyncio
 import errno
 import socket
 import ssl
-from contextlib import closing, suppress
+from contextlib import closing
 
 import pytest
 
@@ -13,18 +13,8 @@ from hub.app.address_monitor import AddressMonitor
 from hub.app.listener import Listener, peek_server_name
 from hub.settings import Settings
 from hub.socket import HIGH_WATER, KERNEL_BUFFER
+from tests.hub.listener_helpers import CLIENT, greeting
 from tests.pace import PATIENCE
-
-CLIENT = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-CLIENT.check_hostname = False
-CLIENT.verify_mode = ssl.CERT_NONE
-
-
-def greeting(name):
-    outgoing = ssl.MemoryBIO()
-    with suppress(ssl.SSLWantReadError):
-        CLIENT.wrap_bio(ssl.MemoryBIO(), outgoing, server_hostname=name).do_handshake()
-    return outgoing.read()
 
 
 @pytest.fixture

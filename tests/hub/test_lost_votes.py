@@ -2,104 +2,43 @@
 
 import json
 import shutil
-import sqlite3
 from contextlib import closing
 
 import pytest
-from sqlalchemy import func, select
 
 from db.box_keys import KeyFolder
-from db.box_loss import BOX_TABLES
 from db.engine import LIVE_FILE
 from hub.journal_repair import sessions_to_repair
 from hub.journal_tail import (
     FOLDER,
-    JournalTail,
     SavedTail,
     read_tail,
     tail_file,
     write_tail,
 )
 from hub.meeting.base import SECOND
-from hub.meeting.kinds import Choice, Form, VoteStage
+from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import SheetLine
-from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.losses import AcceptLoss
-from hub.meeting.votes.secret_ballots import DropSecretBallot
-from hub.meeting.votes.vote_start import PrepareVote
-from hub.processor import MeetingProcessor
 from hub.record.backups import list_backups
-from hub.record.folder import RecordLocation, boxes_of, verify_session
+from hub.record.folder import boxes_of
 from hub.record.replay import VerificationError
 from hub.record.restore import install_record, stage
 from office.admin.health.installation import Installation
 from office.admin.health.runner import run_checks
-from office.record.account import Part
-from office.record.account_builder import AccountBuilder
 from office.record.archive import verify
 from office.record.archive.record import record_in, write_record
-from office.record.drafting.lines import Wording
-from office.record.drafting.minutes import draft
 from tests.failures import expects_error
+from tests.hub.lost_votes_helpers import EARLY, LATE, Sitting
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.verifiable.council import PRESENT, Council
+from tests.hub.verifiable.council import PRESENT
 from tests.nghitruong.cli.typed import asked, done
 
 LOSS = expects_error("the journal lost events")
-EARLY, LATE = PRESENT[:10], PRESENT[10:50]
 RATED = (SheetLine(name="Lê Văn An", posts="Chủ tịch UBND"),)
 DAY = 24 * 3600 * SECOND
-
-
-class Sitting(Council):
-    """A council whose database can be copied and brought back."""
-
-    def restart(self):
-        """Load the session as a starting hub does."""
-        tail = JournalTail(tail_file(self.hub.data, self.number))
-        processor = MeetingProcessor(self.number, self.hub.engine, self.hub.clock, None, tail=tail)
-        processor.load()
-        processor.close()
-        self._standing = processor._checkpoint
-        return self.settled()
-
-    def copy(self):
-        self._transfer(LIVE_FILE, "copy")
-        return self.restart()
-
-    def go_back(self):
-        self.restart()._transfer("copy", LIVE_FILE)
-        return self
-
-    def _transfer(self, *names):
-        source, target = (sqlite3.connect(self.hub.data / name) for name in names)
-        with closing(source), closing(target):
-            source.backup(target)
-
-    def begin(self, form=Form.NAMED):
-        return self.opened(PrepareVote(title="Ngân sách", form=form, seconds=900))
-
-    def vote_for(self, people):
-        command = CastBallot if self.vote.form is Form.NAMED else DropSecretBallot
-        return self.ask_all((who, command(vote=self.vote_id, choice=Choice.FOR)) for who in people)
-
-    def verified(self, see=lambda _: None):
-        place = RecordLocation(self.hub.engine, self.hub.data / "keys")
-        return verify_session(place, self.number, see, thorough=True)
-
-    def account(self):
-        teller = AccountBuilder()
-        return teller.account(self.number, self.verified(teller.see), Part.WHOLE, ())
-
-    def minutes(self):
-        return " ".join(line.text for line in draft(self.account(), Wording("en")))
-
-    def stored_ballots(self):
-        with self.hub.engine.connect() as connection:
-            counts = (select(func.count()).select_from(table) for table in BOX_TABLES)
-            return sum(connection.scalar(count) for count in counts)
 
 
 def health(hub, later=0):

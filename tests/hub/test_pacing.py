@@ -13,9 +13,9 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.ballots import BallotCast
 from hub.screens import Screen
+from tests.hub.everything_helpers import Glass
+from tests.hub.joining_helpers import OUTDATED
 from tests.hub.meeting.voting import PRESENT_80, Voting
-from tests.hub.test_everything import Glass
-from tests.hub.test_joining import OUTDATED
 from tests.pace import PATIENCE
 
 

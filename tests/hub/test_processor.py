@@ -2,9 +2,7 @@
 
 import asyncio
 import sqlite3
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
-from pathlib import Path
+from collections.abc import Sequence
 from typing import ClassVar
 
 import pytest
@@ -13,8 +11,6 @@ from sqlalchemy import event as sqlalchemy_event
 from sqlalchemy.exc import OperationalError
 
 from db import journal
-from db.engine import live_engine
-from db.tables import live
 from hub.batch import BrokenJournal
 from hub.clock import Clock
 from hub.errors import UserError
@@ -24,6 +20,9 @@ from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
 from tests.failures import expects_error
 from tests.hub.meeting.sentences import ADMIN, CHAIR, plan
+from tests.hub.processor_helpers import asks, engine, kept
+
+__all__ = ["engine"]
 
 
 class Faulty(Command, frozen=True):
@@ -33,35 +32,6 @@ class Faulty(Command, frozen=True):
 
     def decide(self, meeting: Meeting, asked: CommandContext) -> list[Event]:
         raise ZeroDivisionError
-
-
-@pytest.fixture
-def engine(tmp_path: Path) -> Engine:
-    engine = live_engine(tmp_path)
-    live.create_all(engine)
-    return engine
-
-
-@asynccontextmanager
-async def kept(engine: Engine) -> AsyncIterator[MeetingProcessor]:
-    processor = MeetingProcessor(1, engine, Clock(), store_ballots=lambda *_: None)
-    processor.load()
-    task = asyncio.create_task(processor.run())
-    try:
-        yield processor
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
-        processor.close()
-        engine.dispose()
-
-
-async def asks(
-    processor: MeetingProcessor, who: str, command: Command, number: int
-) -> journal.Receipt:
-    return await processor.execute(
-        CommandContext(who, processor.clock.now()), f"{number:032x}", command
-    )
 
 
 def rows(engine: Engine) -> list[journal.Row]:

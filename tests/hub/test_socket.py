@@ -1,64 +1,14 @@
 """However a screen's bytes are cut into reads, the same messages arrive."""
 
-import asyncio
 import random
-from contextlib import asynccontextmanager
 from itertools import pairwise
-from types import SimpleNamespace
 
 import pytest
-import uvicorn
-from uvicorn.server import ServerState
 from websockets.frames import Opcode
 
-from hub.socket import MAX_FRAME_BYTES, LiveProtocol
-from nghitruong.app.server import OPTIONS
-from tests.hub.rude import Ended, frame, knock, text
-from tests.pace import PATIENCE
-
-
-class Transport(asyncio.Transport):
-    written = b""
-    closed = False
-
-    def write(self, data):
-        self.written += data
-
-    def close(self):
-        self.closed = True
-
-    def is_closing(self):
-        return self.closed
-
-    def set_write_buffer_limits(self, high):
-        pass
-
-    def pause_reading(self):
-        pass
-
-    resume_reading = pause_reading
-
-
-@asynccontextmanager
-async def accepted_protocol():
-    accepted = asyncio.Event()
-
-    async def app(scope, receive, send):
-        await send({"type": "websocket.accept"})
-        accepted.set()
-        while (await receive())["type"] != "websocket.disconnect":
-            pass
-
-    config = uvicorn.Config(app, **OPTIONS | {"log_level": None})
-    protocol = LiveProtocol(config, ServerState(), {})
-    protocol.connection_made(Transport())
-    protocol.data_received(knock(SimpleNamespace(port=1), {}, "tablet"))
-    await asyncio.wait_for(accepted.wait(), PATIENCE)
-    protocol.messages = []
-    protocol.on_text = protocol.messages.append
-    yield protocol
-    protocol.connection_lost(None)
-    await asyncio.wait_for(asyncio.gather(*protocol.tasks), PATIENCE)
+from hub.socket import MAX_FRAME_BYTES
+from tests.hub.rude import Ended, frame, text
+from tests.hub.socket_helpers import accepted_protocol
 
 
 @pytest.fixture

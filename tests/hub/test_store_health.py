@@ -8,7 +8,7 @@ import pytest
 from hub.settings import Settings
 from nghitruong.app.store_health import StoreHealth
 from tests.hub.served import closed_port
-from tests.nghitruong.cli.test_office_backup import work
+from tests.nghitruong.cli.office_backup_helpers import work
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

@@ -19,8 +19,8 @@ from tests.failures import expects_error
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.served import Hub
-from tests.hub.web.test_in_browser import SMALL
-from tests.nghitruong.cli.test_damage import enlarge, overwrite
+from tests.hub.web.in_browser_helpers import SMALL
+from tests.nghitruong.cli.damage_helpers import enlarge, overwrite
 from tests.nghitruong.cli.typed import typed
 from tests.pace import PATIENCE
 

@@ -15,7 +15,7 @@ from office.petitions.tables import petitions
 from office.supervision.visits.tables import entries
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
-from tests.office.centre.wall.test_in_browser import report_urgent
+from tests.office.centre.wall.helpers import report_urgent
 from tests.office.kit.files.sending import PDF
 from tests.office.ledger import hall
 from tests.office.letters.counter import WRITER

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.browsing import faults_on, pictured
-from tests.office.kit.notices.test_mail import ADDRESS
+from tests.office.kit.notices.helpers import ADDRESS
 from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import publish
 from tests.portal.subscribe.conftest import own_link, readers

@@ -7,7 +7,7 @@ from office.kit.rendering import render, templates
 from office.kit.slice import Page
 from office.routes import build_routes
 from tests.browsing import faults_on, pictured
-from tests.journeys.test_safe_forms import PATH, PICTURES
+from tests.journeys.safe_forms_helpers import PATH, PICTURES
 from tests.office.secretariat import ONE
 
 pytestmark = pytest.mark.slow

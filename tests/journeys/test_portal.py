@@ -18,7 +18,7 @@ from tests.office.record.archive.sessions import RESOLUTION
 from tests.portal.live.conftest import chamber
 from tests.portal.outcomes import publish
 from tests.portal.phone.land import from_camera, rows, settled
-from tests.portal.resolutions.test_resolutions import issue
+from tests.portal.resolutions.resolutions_helpers import issue
 
 __all__ = ["chamber"]
 

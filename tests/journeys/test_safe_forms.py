@@ -4,7 +4,6 @@ import json
 import unicodedata
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from pathlib import Path
 
 import pytest
 
@@ -21,12 +20,11 @@ from office.kit.slice import Page
 from office.routes import build_routes
 from tests.browsing import faults_on, pictured
 from tests.hub.web.guests import forms_of
+from tests.journeys.safe_forms_helpers import PATH, PICTURES
 from tests.office.delegation.conftest import house
 from tests.portal.drafts.conftest import it
 
 __all__ = ["house", "it"]
-PICTURES = Path(__file__).resolve().parents[2] / "artefacts/forms"
-PATH = "/office/guests/new"  # the careless page borrows this one's access rule
 COLLEAGUE = ActingUser("colleague", "127.0.0.1")
 TEMPLATE = """{% extends "office/base.html" %}{% block title %}Ban{% endblock %}{% block main %}
 <form method="post" action="{{ current_user.path }}">

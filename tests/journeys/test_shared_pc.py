@@ -3,13 +3,14 @@
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from hub.auth.service import Door
 from hub.meeting.people import Role
 from office.petitions.tables import petitions
 from tests.browsing import faults_on, pictured
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
+from tests.journeys.shared_pc_helpers import IN_STORAGE, SECRET, new_tab, sign_in
 from tests.journeys.user import User
 from tests.office.opinions.decisions.bodies import Bodies, own, said
 from tests.office.petitions.meetings.planning import TYPING, add_communes, plan
@@ -17,21 +18,10 @@ from tests.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 PICTURES = Path(__file__).resolve().parents[2] / "artefacts/shared-pc"
-SECRET = "Ông Cú nhận tiền ở Bến Đò"
 LETTER = "/office/letters/new"
 FIELDS = "main :is(textarea, input[type=text], input:not([type])):visible"
 IN_PAGE = """() => document.documentElement.outerHTML
   + [...document.querySelectorAll("input, textarea")].map((it) => it.value)"""
-IN_STORAGE = """async () => {
-  const done = (request) => new Promise((ok) => (request.onsuccess = () => ok(request.result)));
-  const found = [{ ...localStorage }, { ...sessionStorage }, await caches.keys()];
-  for (const { name } of await indexedDB.databases()) {
-    const database = await done(indexedDB.open(name));
-    for (const store of database.objectStoreNames)
-      found.push(await done(database.transaction(store).objectStore(store).getAll()));
-  }
-  return JSON.stringify(found);
-}"""
 
 
 @pytest.fixture
@@ -40,22 +30,10 @@ def house(backoffice):
     return backoffice
 
 
-async def sign_in(house, page: Page, person: str, door: Door = Door.DESK) -> None:
-    await page.goto(f"{house.origin}/in/{house.link_for(person, door=door)}")
-    async with page.expect_navigation():
-        await page.click("form[action='/in'] button")
-    if door is Door.SEAT:  # this office serves no tablet page, where a delegate would land
-        await page.goto(f"{house.origin}/my")
-
-
 async def press_sign_out(user: User) -> None:
     if await user.page.locator(".me:not([open])").count():
         await user.page.click(".me summary")
     await user.press("Đăng xuất")
-
-
-async def new_tab(user: User) -> User:
-    return User(await user.page.context.new_page())
 
 
 async def test_a_ballot_waits_for_its_member_while_the_chair_is_signed_in(house, user):

@@ -9,7 +9,7 @@ from playwright.async_api import Page
 
 from hub.auth.service import Door
 from tests.browsing import CHROMIUM
-from tests.deploy.test_autoplay import autoplay
+from tests.deploy.autoplay_helpers import autoplay
 from tests.faults.play import until
 from tests.machine import require
 from tests.media.machines import Machine, glance

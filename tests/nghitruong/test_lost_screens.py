@@ -19,7 +19,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.app.live import LiveMeeting
 from nghitruong.app.lost_screens import LostScreens
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, DELEGATES, plan
-from tests.hub.test_processor import asks, engine, kept
+from tests.hub.processor_helpers import asks, engine, kept
 
 __all__ = ["engine"]
 

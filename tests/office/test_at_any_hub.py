@@ -17,10 +17,10 @@ from tests.hub.meeting.sentences import CLERK
 from tests.hub.served import Hub
 from tests.hub.web.guests import where
 from tests.office.forms import filled
+from tests.office.kit.register.files_helpers import MESSY, hand_in
 from tests.office.kit.register.stock import listed
-from tests.office.kit.register.test_files import MESSY, hand_in
 from tests.office.secretariat import ONE, Secretariat, Visitor
-from tests.office.session.importing.test_views import handed_in, session_file
+from tests.office.session.importing.views_helpers import handed_in, session_file
 from tests.servers import Postgres, RedisServer
 
 SEATS = f"{ONE}/seats"

@@ -7,8 +7,8 @@ from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, people, plan
 from tests.hub.web.guests import where
+from tests.office.morning_helpers import a_desk, signs_in
 from tests.office.secretariat import Secretariat, Visitor
-from tests.office.test_morning import a_desk, signs_in
 
 CHANGE = "/sign-in/change?session=1"
 DESK = "/desk?session=1"

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.auth import pairing
 from hub.meeting.state.meeting import Room
 from tests.hub.meeting.sentences import plan
-from tests.hub.web.test_sign_in_pages import digits_on
+from tests.hub.web.sign_in_pages_helpers import digits_on
 from tests.office.secretariat import Secretariat, Visitor
 
 DISPLAYS = "/office/displays"

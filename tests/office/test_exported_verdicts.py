@@ -9,7 +9,7 @@ import pytest
 from office.ledger.sync import follow
 from tests.nghitruong.cli.typed import asked, done
 from tests.office.ledger import hall
-from tests.office.ledger.test_work import done_for
+from tests.office.ledger.helpers import done_for
 from tests.office.tasks.workshop import Workshop
 
 

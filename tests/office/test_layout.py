@@ -8,10 +8,10 @@ import pytest
 from lxml import html
 from playwright.sync_api import expect
 
-from tests.hub.web.test_in_browser import SIDEWAYS
-from tests.office.test_query_counts import LISTS, Reader
+from tests.hub.web.in_browser_helpers import SIDEWAYS
+from tests.office.query_counts_helpers import LISTS, Reader
 from tests.pace import PATIENCE_MS
-from tests.releases.test_opening import opened, unpack
+from tests.releases.opening_helpers import opened, unpack
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

@@ -4,43 +4,23 @@ Every page whose address names no row counts as a list. It is opened on a releas
 and on a copy in which each row has a twin.
 """
 
-import re
 import shutil
 import sqlite3
-from collections import Counter
 from contextlib import closing
 from datetime import date
 
 import pytest
-from sqlalchemy import event, select
-from starlette.testclient import TestClient
+from sqlalchemy import select
 
 import hub.clock
 from db.engine import OFFICE_FILE, write
 from db.tables import office
-from hub.auth import sessions
-from hub.auth.service import Door
-from nghitruong.app.asgi import ASGIApplication
 from office.kit.lists import ListPage
-from office.kit.registry import pages
-from tests.compiled import sharing_statements
-from tests.hub.served import at
-from tests.releases.duties import tick_duties
-from tests.releases.test_opening import NOW, opened, unpack
+from tests.office.query_counts_helpers import LISTS, Reader
+from tests.releases.opening_helpers import NOW, opened, unpack
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(60)]
 
-FORMS_AND_FILES = re.compile(
-    r"/(new|edit|import|export|settings|wording|progress|preview|print|template"
-    r"|file|copies|pdf|word|xlsx|ics|worker\.js)$"
-)
-PATHS = [page.path.replace("{session}", "1") for page in pages() if page.get]
-LISTS = [
-    path
-    for path in PATHS
-    if path.startswith("/office") and "{" not in path and not FORMS_AND_FILES.search(path)
-]
-PEOPLE = ("VP01", "QT01", "syt.lam", "uuloc.hanh", "HG017", "HG001")  # tried in turn
 TWIN = 100_000  # is added to an id
 FULL_PAGE = 20  # the fewest rows that fill a page, to which twins add none
 NO_TWINS = ("office_", "search_", "roster_term", "post", "deputy")  # log, index and rights
@@ -142,45 +122,6 @@ def another(column):
         "int": f"[{column.name}] + {TWIN}",
         "date": f"date([{column.name}], '-10 years')",
     }.get(column.type.python_type.__name__, f"[{column.name}] || '2'")
-
-
-class Reader:
-    def __init__(self, house):
-        self.house = house
-        tick_duties(house.engine)
-        self.statements = []
-        self.tables = set()
-        app = ASGIApplication(house, stop=lambda: None)
-        self.client = TestClient(app, house.settings.public_origins[0], follow_redirects=False)
-        with write(house.engine) as connection:
-            self.tokens = [
-                sessions.create_session(
-                    connection, house.settings, person, Door.DESK, at(person, Door.DESK), NOW
-                ).token
-                for person in PEOPLE
-            ]
-        for engine in map(sharing_statements, (house.engine, house.site.office)):
-            event.listen(engine, "before_cursor_execute", self._record)
-
-    def _record(self, _connection, _cursor, statement, *_):
-        self.statements.append(re.sub(r"\?(, \?)+", "?", statement))
-        self.tables.update(re.findall(r"FROM (\w+)", statement))
-
-    def queries(self, path):
-        """Return how often the page runs each statement."""
-        for token in self.tokens:
-            self.statements.clear()
-            answer = self.client.get(path, headers={"cookie": f"nt-desk={token}"})
-            assert not answer.is_server_error, path
-            if answer.status_code != 403:
-                return Counter(self.statements)
-        raise AssertionError(f"none of PEOPLE may open {path}")
-
-    def empty_tables(self):
-        """Return those that the pages have read so far."""
-        with self.house.site.office.connect() as connection:
-            tables = [office.tables[name] for name in self.tables & office.tables.keys()]
-            return {it.name for it in tables if not connection.execute(select(it)).first()}
 
 
 @pytest.fixture

@@ -1,6 +1,5 @@
 """Every page of the office against everybody of a session, with real pages behind the guard."""
 
-import re
 from urllib.parse import urlsplit
 
 import pytest
@@ -11,25 +10,12 @@ from tests.hub.meeting.sentences import people, plan
 from tests.hub.web.guests import TABLE, where
 from tests.office import access
 from tests.office.petitions.meetings.planning import plan as plan_meeting
+from tests.office.routes_helpers import FILLED, ROLES, filled
 from tests.office.secretariat import Secretariat
 
 PATHS = sorted(page.path for page in pages())
 AT_SEATS = {path for path in PATHS if not path.startswith("/office")}
-FILLED = {"session": "1", "person": "A5", "vote": "9", "sheet": "roll", "upload": "none"}
 FILLED |= {"act": "group", "room": "to9", "sitting": "B1", "file": "floor.opus"}
-ROLES = {
-    "admin": ["administrator"],
-    "C1": ["clerk"],
-    "S1": ["secretary"],
-    "A1": ["delegate", "presidium", "presiding"],
-    "A2": ["delegate", "presidium"],
-    "T1": ["technician"],
-    "A5": ["delegate"],
-    "I1": ["invitee"],
-    "B1": ["behalf"],
-    "O1": ["observer"],
-    "R1": ["room_operator"],
-}
 # tests/hub/web/test_access.py puts every role before the guard, so one person is enough at first.
 PEOPLE = [pytest.param(it, marks=() if it == "A5" else pytest.mark.slow) for it in ROLES]
 # These need something that the test's council lacks, although their paths name no row.
@@ -39,10 +25,6 @@ NEED_A_ROW = (
     "/office/delegation",
     "/office/rehearsal/report",
 )
-
-
-def filled(path: str) -> str:
-    return re.sub(r"\{([^}]+)\}", lambda found: FILLED.get(found[1], "1"), path)
 
 
 def names_a_row(path):

@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import BrowserContext, expect
 
 from tests.hub.meeting.sentences import CLERK
+from tests.office.in_browser_helpers import context, counting, signed_in
 from tests.office.secretariat import ONE, Secretariat, read_pdf
-from tests.office.test_in_browser import context, counting, signed_in
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]

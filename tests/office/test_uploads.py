@@ -16,7 +16,7 @@ from office.kit import parsed_uploads
 from office.kit.parsed_uploads import RETENTION, ParsedUploads
 from office.session.reading import Reading, read_session
 from tests.hub.auth.hall import HA, SON, Hall, refused
-from tests.office.session.importing.test_views import session_file
+from tests.office.session.importing.views_helpers import session_file
 
 READING = read_session(session_file())
 GONE = "office.upload_gone"

@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from playwright.sync_api import Browser, Page, ViewportSize, expect
 
 from hub.meeting.base import Command
+from tests.hub.captions_helpers import CLOSE, SPEAKING, captioning
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import Hub
-from tests.hub.test_captions import CLOSE, SPEAKING, captioning
 from tests.nghitruong.edge.conftest import Halls, halls
-from tests.office.record.recordings.test_in_browser import look_at
+from tests.office.record.recordings.in_browser_helpers import look_at
 from tests.office.record.transcripts.conftest import model
 from tests.pace import PATIENCE_MS
 

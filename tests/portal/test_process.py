@@ -14,16 +14,15 @@ from nghitruong.cli.restore import lock_folder
 from portal.kit.limits import HOUR, RateLimits
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
-from tests.hub.served import a_hub
 from tests.nghitruong.cli.running import gone, is_running
 from tests.office.documents.papers import papers_in
 from tests.pace import PATIENCE
+from tests.portal.helpers import LONG_ALONE, is_free, portal_of, portals_of, served
 from tests.portal.live.conftest import publish
 from tests.ports import free_port
-from tests.servers import children, wait_until
+from tests.servers import wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]
-LONG_ALONE = {"NGHITRUONG_PORTAL_ALONE_SECONDS": "600"}
 
 
 def first_page(port: int, hub) -> str:
@@ -34,30 +33,10 @@ def first_page(port: int, hub) -> str:
         return ""
 
 
-def portals_of(hub) -> list[int]:
-    found = children(hub.process.pid)
-    return [it for it in found if b"\0portal\0" in Path(f"/proc/{it}/cmdline").read_bytes()]
-
-
-def portal_of(hub) -> int:
-    wait_until(lambda: bool(portals_of(hub)), PATIENCE)
-    return portals_of(hub)[0]
-
-
-def is_free(port: int) -> bool:
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) != 0
-
-
 def prepare_announced_sitting(hub):
     hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
     with papers_in(hub.data, hub.doors.settings.database_url) as papers, papers.change() as tx:
         publish(tx, 0, ())
-
-
-def served(tmp_path: Path, port: int, how: str = "serve", **more: str):
-    chosen = {"NGHITRUONG_PORTAL": how, "NGHITRUONG_PORTAL_PORT": str(port)}
-    return a_hub(tmp_path / "data", ForkedHub, **chosen, **more)
 
 
 @pytest.mark.long

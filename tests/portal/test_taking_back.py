@@ -36,7 +36,7 @@ from tests.office.news.editing import press, value
 from tests.office.publishing.published import DOCUMENT, published
 from tests.office.record.archive.sessions import RESOLUTION
 from tests.office.tasks.review import sources
-from tests.office.tasks.review.test_review import publish_resolutions
+from tests.office.tasks.review.helpers import publish_resolutions
 from tests.portal.outcomes import read
 
 pytestmark = pytest.mark.slow

@@ -42,7 +42,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.record.boxed import RATING
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import PRESENT, Council
-from tests.nghitruong.cli.test_encrypted_backup import attach
+from tests.nghitruong.cli.encrypted_backup_helpers import attach
 from tests.nghitruong.province.served import a_province
 from tests.releases.writing.everyday import write_everyday
 from tests.releases.writing.losses import write_losses

@@ -15,7 +15,7 @@ from sqlalchemy import select
 
 from office.kit.files.content import read_stored_file
 from office.letters.tables import steps
-from tests.releases.test_papers import council_at
+from tests.releases.papers_helpers import council_at
 from tests.releases.writing import signing
 from tests.releases.writing.kinds import list_kinds
 

@@ -28,8 +28,7 @@ from tests.office.paperwork import in_word
 from tests.office.publishing.council import portal_on
 from tests.office.roster.lists import panel
 from tests.releases import steps
-from tests.releases.serving import served
-from tests.releases.test_opening import (
+from tests.releases.opening_helpers import (
     WRITTEN,
     assert_rows_survive,
     assert_shown,
@@ -38,6 +37,7 @@ from tests.releases.test_opening import (
     read_member,
     unpack,
 )
+from tests.releases.serving import served
 from tests.releases.writing import briefs
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.terms import LEAVER, NAMESAKE, NEWCOMER

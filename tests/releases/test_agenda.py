@@ -20,8 +20,8 @@ from office.meetings.operations import update_meeting
 from office.proceedings.agenda import AgendaUpdater
 from office.session.agenda import agenda_items
 from office.session.membership.plans import plan_of_meeting
+from tests.releases.papers_helpers import council_at, manifest
 from tests.releases.serving import CLERK, served
-from tests.releases.test_papers import council_at, manifest
 from tests.releases.writing.agenda import buttons
 from tests.releases.writing.sessions import COMING, STANDING
 

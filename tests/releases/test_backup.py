@@ -5,8 +5,8 @@ import io
 import pytest
 
 from nghitruong.__main__ import main
-from tests.releases.test_opening import columns_of, rows_of, unpack
-from tests.releases.test_papers import RELEASE
+from tests.releases.opening_helpers import columns_of, rows_of, unpack
+from tests.releases.papers_helpers import RELEASE
 
 
 def stored_files(data):

@@ -30,25 +30,20 @@ from tests.machine import needs
 from tests.office.admin.audit.reading import exported
 from tests.office.publishing.council import portal_on
 from tests.releases import steps
-from tests.releases.serving import served
-from tests.releases.test_opening import (
+from tests.releases.everyday_helpers import RELEASE, kept
+from tests.releases.opening_helpers import (
     assert_rows_survive,
     assert_shown,
     assert_verifies_as_then,
-    read_member,
     unpack,
 )
+from tests.releases.serving import served
 from tests.releases.writing.everyday import ADMINISTRATOR, PASSWORD, PHONE_SECRET, STAFF
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.matters import submit_worded
 from tests.releases.writing.word_versions import IN_WORD, MINUTES, TABLE, TYPED
 
-RELEASE = "6befadfa"
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
-
-
-def kept(name):
-    return read_member(RELEASE, f"everyday/kept/{name}")
 
 
 @pytest.fixture(scope="module")

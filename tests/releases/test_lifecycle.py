@@ -9,7 +9,6 @@ from contextlib import contextmanager
 import pytest
 
 from hub.clock import machine_time
-from office.documents.rendering.messages import RenderedPage
 from office.kit.files.content import read_stored_file
 from office.outgoing import in_accounts, reached
 from office.outgoing.operations import UNISSUED, State
@@ -19,59 +18,24 @@ from office.signing.report import Verdict
 from office.signing.verification import check_pdf
 from tests.machine import needs
 from tests.releases import steps
+from tests.releases.lifecycle_helpers import (
+    FROZEN,
+    KINDS,
+    ON_LETTERS,
+    exception_for,
+    unread_scans,
+)
+from tests.releases.opening_helpers import NOW, unpack
+from tests.releases.papers_helpers import council_at, manifest, papers_at
 from tests.releases.serving import served
-from tests.releases.test_opening import NOW, unpack
-from tests.releases.test_papers import council_at, manifest, papers_at
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.sessions import COMING, FIRST, secret_items
 
+__all__ = ["unread_scans"]
+
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
-FROZEN = list(papers_at("submitted"))
-KINDS = [*FROZEN]  # add those of `list_kinds` that no release holds yet
 SIGNED_OUTSIDE = ("convening", "voter-meeting", "letter", "typed")  # in the frozen release
-NO_TEXT = {"the register has only its entry, not its text": ("typed",)}
-# These are edited while they wait for a number, and signed only in ink. A file in the register
-# could name a denouncer, which the Law on Denunciations 2018 forbids (Articles 8 and 47(2)).
-ON_LETTERS = [name for name in KINDS if name.startswith("letter/")]
-# What a kind cannot do, and why. A name stands also for the kinds that begin with it and a slash.
-# A test fails if a listed kind can take the step, so remove it here when it does.
-EXCEPTIONS = {
-    "edit its text": {"it quotes issued minutes": ("extract",), **NO_TEXT},
-    "edit its title": {"it names the vote that it quotes": ("extract",)},
-    "edit its recipients": {},
-    "finish in Word": {
-        "it quotes issued minutes": ("extract",),
-        **NO_TEXT,
-    },
-    "correct": {
-        "it is a copy: the minutes are corrected, and their next extract names it": ("extract",),
-        "a letter of correction would tell of the closed sitting": ("resolution/closed",),
-    },
-    "mark secret": {
-        "it tells of no agenda item, and only an item or a typed entry can be marked": (
-            "topics_call",
-            "topics_compile",
-            "question-letter",
-            "programme/standing",
-            "programme/committee",
-            "programme/change",
-            "programme_plan",
-            "programme_letter",
-            "supervision_report",
-            "coordination",
-            "legal-finding",
-            "written_result",
-            "written_resolution",
-            "survey",
-            "supervision",
-            "escalation",
-            "petitions",
-            "periodic-report",
-            "bill",
-        ),
-    },
-}
 # The council's own people, who get a paper in their accounts.
 OWN = re.compile(
     r"(Các )?(thành viên )?(Thường trực HĐND(?!,)|Ban[ ,]|Tổ đại|Đại biểu|Văn phòng)", re.I
@@ -94,11 +58,6 @@ CODE = re.compile(r"\b(?:CV|NV|KN)-\d{4}")
 IN_WORD, CORRECTED = "Đề nghị phúc đáp sau Tết", "đã đính chính số liệu"
 
 
-def exception_for(kind, step):
-    names = {kind, kind.partition("/")[0]}
-    return next((why for why, kinds in EXCEPTIONS[step].items() if names & set(kinds)), None)
-
-
 @contextmanager
 def unless_excepted(kind, step):
     """Require that the block succeeds, or that it is not offered if `EXCEPTIONS` says so."""
@@ -109,12 +68,6 @@ def unless_excepted(kind, step):
         assert why, f"{kind} does not offer to {step}"
     else:
         assert not why, f"{kind} can {step} now: remove it from EXCEPTIONS"
-
-
-@pytest.fixture(autouse=True)
-def unread_scans(monkeypatch):
-    """Looking for a stamp of secrecy takes a second for each scan, and has its own tests."""
-    monkeypatch.setattr("office.registers.secrecy.read_first_page", lambda *_: RenderedPage())
 
 
 @pytest.fixture(scope="module")

@@ -18,8 +18,8 @@ from office.rewording.store import PATH
 from office.rewording.tables import entries
 from tests.office.members.council import words_of
 from tests.office.publishing.council import portal_on
+from tests.releases.opening_helpers import read_member, unpack
 from tests.releases.serving import served
-from tests.releases.test_opening import read_member, unpack
 from tests.releases.writing.everyday import ADMINISTRATOR
 
 RELEASE, WITHHELD = "6befadfa", "[Câu này tạm ẩn.]"

@@ -7,7 +7,7 @@ from office.citizen_inbox.tables import items
 from office.letters.tables import letters
 from office.session.agenda import agenda_items
 from office.submissions.tables import submissions
-from tests.releases.test_papers import council_at, manifest
+from tests.releases.papers_helpers import council_at, manifest
 
 COMING, QUESTIONING = "Kỳ họp thứ 4 HĐND", "Phiên chất vấn của Thường trực HĐND"
 LISTED = "Đã có trong chương trình"

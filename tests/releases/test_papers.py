@@ -1,8 +1,6 @@
 """Papers that a release left at any stage of signing open today."""
 
-import json
 import re
-from functools import cache
 
 import pytest
 
@@ -10,17 +8,15 @@ from nghitruong.__main__ import main
 from office.outgoing.operations import State
 from office.paperwork.drafts import paper_path
 from tests.office.paperwork.in_word import keep_words
-from tests.releases.serving import served
-from tests.releases.test_opening import (
+from tests.releases.opening_helpers import (
     assert_rows_survive,
     assert_verifies_as_then,
     opened,
-    read_member,
     unpack,
 )
+from tests.releases.papers_helpers import RELEASE, council_at, manifest, papers_at
 from tests.releases.writing import signing
 
-RELEASE = "f0fb27ca"
 SHOWN = (
     "draft",
     "submitted",
@@ -45,21 +41,6 @@ STATE_WORDS = {
 }
 # These drafts are on their subject's page, which lacks the title that the register will have.
 DRAFT_TITLES = {"bill": "Luật Đất đai (sửa đổi)", "voter-meeting": "Soạn và trình ký"}
-
-
-@cache
-def manifest():
-    return json.loads(read_member(RELEASE, "papers/manifest.json"))
-
-
-def papers_at(stage):
-    papers = {paper["kind"]: paper for paper in manifest()["papers"] if paper["stage"] == stage}
-    assert papers
-    return papers
-
-
-def council_at(stage, folder, now=None):
-    return served(unpack(RELEASE, f"papers/{stage}", folder), now or manifest()["now"])
 
 
 @pytest.mark.slow

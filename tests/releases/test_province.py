@@ -14,8 +14,8 @@ from nghitruong.__main__ import main
 from nghitruong.province import records_backup, settings
 from nghitruong.province.council_tasks import prepare_council
 from nghitruong.province.province import Province
-from tests.nghitruong.cli.test_encrypted_backup import attach, back_up, damaged
-from tests.releases.test_opening import unpack
+from tests.nghitruong.cli.encrypted_backup_helpers import attach, back_up, damaged
+from tests.releases.opening_helpers import unpack
 
 
 @pytest.fixture(

@@ -26,7 +26,7 @@ from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
 from tests.office.members.council import Postbox
 from tests.releases.duties import tick_duties
-from tests.releases.test_opening import assert_shown, opened, unpack
+from tests.releases.opening_helpers import assert_shown, opened, unpack
 
 NEXT_DAY = int(datetime.fromisoformat("2026-12-23T10:00+07:00").timestamp()) * SECOND
 # Each unsent mail has an address of its own. These carry a link to the given text.

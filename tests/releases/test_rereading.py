@@ -18,7 +18,7 @@ from office.library.doubts import load_unclear
 from office.library.indexing import CATCH_UP
 from office.library.texts import load_text
 from office.record.life.tables import entered, link_passages, links
-from tests.releases.test_opening import WRITTEN, opened, unpack
+from tests.releases.opening_helpers import WRITTEN, opened, unpack
 
 NOW, TODAY = WRITTEN["f0fb27ca"], date(2027, 1, 3)
 UNCLEAR = "Điều 1 hết hiệu lực khi Chính phủ có quy định mới."

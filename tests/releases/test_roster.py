@@ -19,7 +19,7 @@ from office.session.membership.plans import plan_of_meeting, with_roster
 from tests.hub.served import at
 from tests.office.forms import filled
 from tests.releases.duties import tick_duties
-from tests.releases.test_opening import NOW, opened, unpack
+from tests.releases.opening_helpers import NOW, opened, unpack
 
 PATH = "/office/roster/proposal"
 

@@ -29,8 +29,8 @@ from tests.nghitruong.cli.typed import asked, done
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import Papers, papers_in
 from tests.office.publishing.council import portal_on, soon
+from tests.office.record.archive.folder_helpers import all_words, facts_of
 from tests.office.record.archive.sessions import VI, verified
-from tests.office.record.archive.test_folder import all_words, facts_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

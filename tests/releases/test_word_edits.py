@@ -15,13 +15,8 @@ from lxml import html
 from tests.machine import needs
 from tests.office.paperwork import in_word
 from tests.releases import steps
-from tests.releases.test_lifecycle import (  # noqa: F401
-    KINDS,
-    ON_LETTERS,
-    exception_for,
-    unread_scans,
-)
-from tests.releases.test_papers import council_at
+from tests.releases.lifecycle_helpers import KINDS, ON_LETTERS, exception_for
+from tests.releases.papers_helpers import council_at
 from tests.releases.writing.kinds import list_kinds
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]

@@ -4,7 +4,7 @@ import pytest
 
 from office.kit.files.content import read_stored_file
 from office.official.word.round_trip import returned_in
-from tests.releases.test_papers import council_at, papers_at
+from tests.releases.papers_helpers import council_at, papers_at
 
 
 @pytest.mark.slow

@@ -8,9 +8,9 @@ from sqlalchemy import select
 from office.paperwork.tables import texts
 from tests.machine import needs
 from tests.releases import steps
+from tests.releases.everyday_helpers import RELEASE, kept
+from tests.releases.opening_helpers import unpack
 from tests.releases.serving import served
-from tests.releases.test_everyday import RELEASE, kept
-from tests.releases.test_opening import unpack
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -8,14 +8,10 @@ import pytest
 
 from scripts.conventions import folders, generated, locks, nesting, words
 from scripts.conventions.sources import tracked
+from tests.scripts.helpers import written
 
 ROOT = Path(__file__).resolve().parents[2]
 DIGEST = " \\\n    --hash=sha256:00\n"
-
-
-def written(root: Path, path: str, text: str) -> None:
-    (root / path).parent.mkdir(parents=True, exist_ok=True)
-    (root / path).write_text(text, encoding="utf-8")
 
 
 def test_git_names_new_files_but_no_ignored_and_no_deleted_ones(tmp_path: Path) -> None:

@@ -3,7 +3,7 @@
 import pytest
 from grimp import ImportGraph
 
-from scripts.import_contracts import PrivateViewsContract
+from scripts.import_contracts import PrivateTestsContract, PrivateViewsContract
 
 
 @pytest.mark.parametrize(
@@ -28,3 +28,16 @@ def test_a_package_imports_only_its_own_views_and_the_kits(importer, imported, k
     options = {"containers": ["office", "portal"], "frameworks": ["office.kit"]}
 
     assert PrivateViewsContract("views", {}, options).check(graph, verbose=False).kept == kept
+
+
+@pytest.mark.parametrize(("imported", "kept"), [("test_pages", False), ("helpers", True)])
+def test_nothing_imports_a_test(tmp_path, monkeypatch, imported, kept):
+    package = tmp_path / f"suite_{imported}"
+    package.mkdir()
+    for name in ("__init__", "test_pages", "helpers"):
+        (package / f"{name}.py").touch()
+    (package / "test_lists.py").write_text(f"from {package.name}.{imported} import council")
+    monkeypatch.syspath_prepend(tmp_path)
+    contract = PrivateTestsContract("tests", {}, {"packages": [package.name]})
+
+    assert contract.check(ImportGraph(), verbose=False).kept == kept

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from scripts.conventions import contents, links, manual
-from tests.scripts.test_conventions import written
+from tests.scripts.helpers import written
 
 
 def laid_out(root: Path, files: dict[str, str]) -> list[str]:

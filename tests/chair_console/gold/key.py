@@ -12,7 +12,7 @@ from hub.meeting import views
 from hub.meeting.memo import identical
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
-from tests.hub.client.test_merge_agrees import NODE
+from tests.hub.client.helpers import NODE
 from tests.pace import PATIENCE
 
 Json = dict[str, Any]

@@ -12,7 +12,7 @@ from hub.meeting.state.meeting import Item
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.votes import declared_votes
-from tests.chair_console.gold.test_first_sessions import OUTGOING
+from tests.chair_console.gold.first_sessions_helpers import OUTGOING
 from tests.chair_console.gold.walk import Walk
 from tests.hub.meeting.sentences import people, plan
 

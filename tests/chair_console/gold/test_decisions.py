@@ -5,7 +5,6 @@ from random import Random
 
 import pytest
 
-from hub.meeting import views
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SceneKind
 from hub.meeting.state.meeting import Scene
@@ -18,15 +17,11 @@ from office.record.archive.akoma import debate_xml
 from office.record.drafting.minutes import draft
 from office.record.resolutions.decided import draft_decisions
 from portal.sessions.teaser import count_verdicts
-from tests.chair_console.gold.key import GoldKey, Json
+from tests.chair_console.gold.decisions_helpers import SEEDS, shown
+from tests.chair_console.gold.key import GoldKey
 from tests.chair_console.gold.troubled import DRAFTS, PROGRAMME, TroubledSession, trouble
 from tests.office.record.accounts import account_of_rows
 
-SEEDS = [
-    *range(2),
-    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 20)),
-    *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(20, 300)),
-]
 IN_MINUTES = {
     "annulled": "hủy",
     "replaced": "không còn giá trị",
@@ -54,12 +49,6 @@ def test_every_place_agrees_and_the_advice_ends_in_a_lawful_closing(
     check_closing(walk, account)
     check_papers(walk, account)
     check_portal(walk, account)
-
-
-def shown(walk: TroubledSession, part: str, eyes: ViewerKind, **room: object) -> Json:
-    return views.part_json(
-        part, views.ViewContext(walk.meeting.with_room(HALL, **room), HALL, eyes)
-    )
 
 
 def check_screens(walk: TroubledSession) -> None:

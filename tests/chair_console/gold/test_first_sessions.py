@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, RequestKind
-from hub.meeting.people import Person, Role
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.host_state import MeetingPurpose, NoteKind
@@ -17,13 +16,13 @@ from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.votes import declared_votes
 from tests.chair_console.gold.detours import detour
+from tests.chair_console.gold.first_sessions_helpers import OUTGOING
 from tests.chair_console.gold.walk import OFFICE, Walk
 from tests.hub.meeting.hosted import body, hosted
 from tests.hub.meeting.sentences import people, plan
 
 pytestmark = pytest.mark.slow
 
-OUTGOING = Person(id="OLD", name="Phan Văn Cựu", roles=(Role.PRESIDIUM,))
 COUNCIL = (
     ("Chủ tịch HĐND xã", "Phó Chủ tịch HĐND xã", "Trưởng Ban Văn hóa - Xã hội HĐND xã"),
     ("Chủ tịch, Phó Chủ tịch Hội đồng nhân dân xã khóa II, nhiệm kỳ 2026 - 2031",),

@@ -19,6 +19,7 @@ from office.record.recordings.rules import AudioTimeline, plan_of
 from office.session.paper.sheets import ANNEXES, PrintRequest, sheet
 from office.session.questioning.paper import paper
 from office.session.questioning.promise_results import PromiseResults
+from tests.chair_console.gold.decisions_helpers import SEEDS, shown
 from tests.chair_console.gold.eventful import (
     ABSENTEE,
     MEMBERS,
@@ -27,7 +28,6 @@ from tests.chair_console.gold.eventful import (
     EventfulCommittee,
     EventfulSession,
 )
-from tests.chair_console.gold.test_decisions import SEEDS, shown
 from tests.office.record.accounts import account_of_rows
 
 SETTLED = {"answered", "withdrawn", "in_writing"}

@@ -4,8 +4,8 @@ from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
 from tests.fuzz import mutations
 from tests.office.library.act_import.samples import REPEAL, resolution
-from tests.office.library.reading.test_acts import BODY, LETTERHEAD
-from tests.office.library.reading.test_relations import A, B, C
+from tests.office.library.reading.acts_helpers import BODY, LETTERHEAD
+from tests.office.library.reading.relations_helpers import A, B, C
 
 MUTATIONS = mutations.TEXT
 RULES = [

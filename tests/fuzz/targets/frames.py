@@ -23,7 +23,7 @@ from tests.fuzz import mutations
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 from tests.hub.meeting.anybody import Crowd
 from tests.hub.rude import frame, text
-from tests.hub.test_socket import accepted_protocol
+from tests.hub.socket_helpers import accepted_protocol
 
 MUTATIONS = mutations.JSON
 ID = "0" * 32

@@ -4,7 +4,7 @@ from media.rtp import opus, vp8
 from media.rtp.feedback import ReportBlock
 from media.rtp.frame_assembler import FrameAssembler
 from media.transport import rtcp, srtp
-from tests.media.engines.embedded.test_publisher import RESENT, VIDEO, VOICE, unencrypted_publisher
+from tests.media.engines.embedded.helpers import RESENT, VIDEO, VOICE, unencrypted_publisher
 from tests.media.packets import packet, picture
 
 MUTATIONS = []

@@ -4,7 +4,7 @@ from contextlib import suppress
 
 from media.transport import sdp
 from tests.fuzz import mutations
-from tests.media.transport.test_sdp import BROWSER, END, SLOTS, TRACKS
+from tests.media.transport.sdp_helpers import BROWSER, END, SLOTS, TRACKS
 
 MUTATIONS = mutations.TEXT
 

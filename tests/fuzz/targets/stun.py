@@ -1,7 +1,7 @@
 """STUN binding requests, and the answers made from them."""
 
 from media.transport import stun
-from tests.media.transport.test_stun import DTLS_IN_STUN, PASSWORD, binding_request
+from tests.media.transport.stun_helpers import DTLS_IN_STUN, PASSWORD, binding_request
 
 MUTATIONS = []
 

@@ -14,10 +14,10 @@ from tests.fuzz import mutations
 from tests.fuzz.packages import pack, unpack
 from tests.office.kit.tables.formats.made import saved
 from tests.office.petitions.importing import files as petitions
-from tests.office.petitions.importing.test_parser import SECTIONED
+from tests.office.petitions.importing.helpers import SECTIONED
 from tests.office.roster.lists import FIRST
 from tests.office.session.reading import office_files as sessions
-from tests.office.session.reading.test_fuzz import sound
+from tests.office.session.reading.fuzz_helpers import sound
 
 MUTATIONS = [*mutations.XML, *mutations.TEXT]
 

@@ -14,8 +14,8 @@ from office.official.word.round_trip import returned_in
 from tests.fuzz import mutations
 from tests.fuzz.packages import pack, unpack
 from tests.office.documents.pipeline.unclean import report
+from tests.office.kit.tables.formats.helpers import cell, run, table, word
 from tests.office.kit.tables.formats.made import saved
-from tests.office.kit.tables.formats.test_docx import cell, run, table, word
 from tests.office.official import signs
 from tests.office.official.papers import BLOCKS, minutes, png
 

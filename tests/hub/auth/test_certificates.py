@@ -1,10 +1,8 @@
 """The hall's own authority: made once, its server certificate renewed when it must be."""
 
-import socket
 import ssl
 import stat
-import threading
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -14,16 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, load_pem_private_key
 
 from hub.auth import certificates
-
-NOW = datetime.now(UTC)
-HOSTS = ("localhost", "127.0.0.1", "192.168.1.20", "hop.local")
-COUNCIL = "Hội đồng nhân dân tỉnh Nghệ An"
-
-
-def server(
-    folder: Path, hosts: tuple[str, ...] = HOSTS, days: int = 0
-) -> certificates.CertificateFiles:
-    return certificates.ensure_server(folder, COUNCIL, hosts, NOW + timedelta(days=days))
+from tests.hub.auth.certificates_helpers import HOSTS, NOW, server, trusted
 
 
 def test_files_are_private(tmp_path: Path) -> None:
@@ -127,27 +116,3 @@ def redated(folder: Path, begins: int, ends: int) -> None:
     )
     signed = made.sign(key, hashes.SHA256())
     (folder / "authority.pem").write_bytes(signed.public_bytes(Encoding.PEM))
-
-
-def trusted(pair: certificates.CertificateFiles, authority: str) -> bool:
-    """Greet a client that trusts this authority alone, today; say whether it listened."""
-    offered = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    offered.load_cert_chain(pair.certificate, pair.key)
-    trusting = ssl.create_default_context(cadata=authority)
-    trusting.verify_flags |= ssl.VERIFY_X509_STRICT
-    with socket.create_server(("127.0.0.1", 0)) as listening:
-        thread = threading.Thread(target=_greet, args=(listening, offered))
-        thread.start()
-        with (
-            socket.create_connection(listening.getsockname()) as plain,
-            trusting.wrap_socket(plain, server_hostname="127.0.0.1") as line,
-        ):
-            heard = line.recv(5)
-        thread.join()
-        return heard == b"hello"
-
-
-def _greet(listening: socket.socket, offered: ssl.SSLContext) -> None:
-    line, _ = listening.accept()
-    with offered.wrap_socket(line, server_side=True) as safe:
-        safe.sendall(b"hello")

@@ -9,26 +9,13 @@ from hub.auth import accounts, devices, links, lockout, passwords, sign_in
 from hub.auth.audit import AuditAction
 from hub.auth.policy import policy_of, weaker_than_level
 from hub.auth.service import Door
-from hub.auth.totp import Enrolment
 from hub.settings import BadSettings, Settings, load
-from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SECRET, SON, THE_HUB, at, refused
+from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB, at, refused
+from tests.hub.auth.levels_helpers import log_in, set_password
 
 STRONG = "Đồng hồ 12 giờ"
 DAY = 86_400
 OUTSIDE = "203.0.113.9"
-
-
-def set_password(hall, person, password):
-    token = links.issue(hall.doors, person, links.Purpose.SET_UP, THE_HUB, hall.now)
-    links.set_up(hall.doors, token, password, Enrolment(SECRET, 1), at("set-up"), hall.now)
-
-
-def log_in(hall, person, password=PASSWORD, device="pc", **options):
-    hall.later(30)
-    client = at(device)
-    return sign_in.by_password(
-        hall.doors, person, password, hall.code(), client, hall.now, **options
-    )
 
 
 def guess(hall, person, count):

@@ -10,7 +10,7 @@ from hub.auth import certificates, hashers
 from hub.auth.keys import FILE, VARIABLE, BadKey, load_key
 from nghitruong.cli import load_settings
 from nghitruong.cli.serve import check_data_folder, first_link, open_application
-from tests.hub.auth.test_certificates import COUNCIL, HOSTS, NOW, server, trusted
+from tests.hub.auth.certificates_helpers import COUNCIL, HOSTS, NOW, server, trusted
 
 
 def test_an_authority_that_tablets_trust_is_not_replaced_for_want_of_its_key(

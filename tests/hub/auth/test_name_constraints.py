@@ -4,12 +4,11 @@ import os
 import ssl
 import subprocess
 from contextlib import suppress
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 
 import pytest
-from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 from playwright.async_api import Error, async_playwright
 
@@ -20,10 +19,10 @@ from hub.auth.installed_certificate import FILE
 from hub.settings import Settings
 from tests.browsing import CHROMIUM
 from tests.elsewhere.devices import install_authority
+from tests.hub.auth.name_constraints_helpers import NOW, make_unconstrained
 from tests.machine import needs
 from tests.pace import PATIENCE
 
-NOW = datetime.now(UTC)
 OWN = "hop.example.org"
 FOREIGN = "bank.example.com"
 OUTSIDE = "permitted subtree violation"
@@ -41,16 +40,6 @@ def forge(folder, host):
     forged = certificates._build_server(issuer, {certificates._name(host)}, key, NOW)
     certificates._write(pair, forged, key)
     return pair
-
-
-def make_unconstrained(folder):
-    """Write an authority as earlier versions did."""
-    key = ec.generate_private_key(ec.SECP256R1())
-    name = x509.Name.from_rfc4514_string("CN=Nghị Trường 2026-11-30")
-    ends = NOW + timedelta(days=500)
-    authority = certificates._build_authority(name, key, certificates.UNSET, ends, None)
-    files = CertificateFiles(authority_file(folder), folder / "authority.key")
-    certificates._write(files, authority, key)
 
 
 def refusal(pair, authority, host):

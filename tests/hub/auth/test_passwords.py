@@ -12,7 +12,7 @@ from hub.auth import accounts, credentials, passwords
 from hub.auth.unicode_forms import all_forms, password_forms
 from hub.web.links import read_new_password
 from tests.hub.auth.hall import ADMIN, CLERK, HA, THE_HUB, refused
-from tests.hub.auth.test_levels import log_in, set_password
+from tests.hub.auth.levels_helpers import log_in, set_password
 
 COMPOSED = "Chiếc lược ặ ở 12 độ"
 FORMS = {

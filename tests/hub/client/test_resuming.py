@@ -16,14 +16,14 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.viewers import ViewerKind
 from hub.screens import Screen
 from nghitruong.edge.mirror import texts_in
-from tests.hub.client.test_merge_agrees import NODE
+from tests.hub.client.helpers import NODE
+from tests.hub.everything_helpers import LOOKERS, Glass, live_through
 from tests.hub.forked import ForkedHub
+from tests.hub.joining_helpers import Newcomer
 from tests.hub.meeting.anybody import Crowd
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.hub.test_everything import LOOKERS, Glass, live_through
-from tests.hub.test_joining import Newcomer
-from tests.nghitruong.edge.test_any_sitting import EdgeHouse
+from tests.nghitruong.edge.helpers import EdgeHouse
 
 SCRIPT = Path(__file__).with_name("resuming_screens.ts")
 

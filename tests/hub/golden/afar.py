@@ -5,7 +5,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 
 NAME = "v5-afar"

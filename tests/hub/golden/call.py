@@ -3,7 +3,7 @@
 from hub.meeting.media.call import ChangeCaller, JoinCall, LeaveCall, RecordCall, RenewGuestLink
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
-from tests.hub.meeting.media.test_call import ADMIT, GUEST, MEMBER, OPENING, online
+from tests.hub.meeting.media.call_helpers import ADMIT, GUEST, MEMBER, OPENING, online
 from tests.hub.meeting.sentences import CHAIR
 
 NAME = "v13-call"

@@ -15,10 +15,10 @@ from hub.meeting.sitting.closed import was_private
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.privacy_state import Privacy
 from hub.meeting.viewers import ViewerKind
-from tests.hub.golden.journals import FOLDER, lines_of, pictures, replayed, steps
+from tests.hub.golden.helpers import JOURNALS
+from tests.hub.golden.journals import lines_of, pictures, replayed, steps
 from tests.hub.meeting.confidences import Confidences
 
-JOURNALS = sorted(path for path in FOLDER.glob("*.jsonl") if ".seen" not in path.name)
 # What was shown wrongly then.
 CORRECTED = {
     ("v2-000", "scene.next_person: A7 has become None"),  # he was not there

@@ -12,8 +12,8 @@ from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
+from tests.hub.golden.helpers import JOURNALS
 from tests.hub.golden.journals import lines_of, steps
-from tests.hub.golden.test_golden import JOURNALS
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,8 @@ from hub.meeting.shape import Shape
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.viewers import ViewerKind
+from tests.hub.golden.helpers import JOURNALS
 from tests.hub.golden.journals import lines_of, steps
-from tests.hub.golden.test_golden import JOURNALS
 
 pytestmark = pytest.mark.slow
 

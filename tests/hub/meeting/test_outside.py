@@ -14,7 +14,6 @@ from hub.meeting.outside import CACHE_SIZE, without_closed_periods
 from hub.meeting.personnel.election_results import RecordApproval
 from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.attendance import CheckInCard
-from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.speaking.floor import GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
@@ -24,12 +23,13 @@ from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_start import OpenVote, RepeatVote
 from tests.hub.meeting import askings
-from tests.hub.meeting.agenda.test_agenda_versions import Agenda
+from tests.hub.meeting.agenda.agenda_versions_helpers import Agenda
 from tests.hub.meeting.discussions import ask
 from tests.hub.meeting.electing import DEPUTY, Electing
+from tests.hub.meeting.helpers import OPEN, SECRET, SHUT, WHY
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.hub.meeting.serial import ISSUES, LIST, Series
-from tests.hub.meeting.sitting.test_discussion import SUMMARY, Groups, finished
+from tests.hub.meeting.sitting.discussion_helpers import SUMMARY, Groups, finished
 from tests.hub.meeting.voting import PRESENT_80, TITLE, Voting
 
 OUTSIDE = (
@@ -39,9 +39,6 @@ OUTSIDE = (
     ViewerKind.OBSERVER,
     ViewerKind.REMOTE,
 )
-SECRET, WHY = "Xem xét kỷ luật cán bộ", "Có đơn tố cáo"
-SHUT = CHAIR, DecidePrivacy(sitting="B1", closed=True, reason=WHY)
-OPEN = CHAIR, DecidePrivacy(sitting="B1", closed=False, reason=WHY)
 INSERT = InsertItem(title=SECRET, reason=WHY, sitting="B1", minutes=5)
 
 

@@ -13,7 +13,7 @@ from hub.meeting.shape import Shape
 from hub.meeting.sitting.summaries import AppointGroupSecretary
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
-from tests.hub.meeting.sitting.test_discussion import Groups
+from tests.hub.meeting.sitting.discussion_helpers import Groups
 from tests.hub.meeting.voting import PRESENT_80, Voting
 
 ALL = {"session", "agenda", "vote", "votes", "proceedings", "versions"}

@@ -14,8 +14,8 @@ from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.vote_start import PrepareVote
 from nghitruong.demo.screen import Refusal
+from tests.hub.golden.helpers import JOURNALS
 from tests.hub.golden.journals import lines_of, steps
-from tests.hub.golden.test_golden import JOURNALS
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub
 

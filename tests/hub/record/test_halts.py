@@ -4,7 +4,7 @@ from hub.record.proof import verify_journal
 from tests.hub.golden.stage import FIGURES, SCRIPT
 from tests.hub.record.exported import exported
 from tests.hub.record.records import Recorded, saying, written
-from tests.hub.record.test_recount import misfit, place
+from tests.hub.record.recount_helpers import misfit, place
 
 
 def recorded() -> Recorded:

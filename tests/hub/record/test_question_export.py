@@ -9,13 +9,9 @@ from openpyxl import load_workbook
 
 from hub.meeting.questioning.promises import CapturePromise
 from hub.meeting.questioning.question_report import report
-from hub.meeting.questioning.questions import AskInWriting
-from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloor
-from hub.record.chronicle import Chronicle
 from hub.record.export import export
-from hub.record.proof import VerifiedSession, verify_journal
 from hub.record.public import Reader
 from hub.record.question_export import followed_up
 from hub.record.question_shapes import Questions
@@ -23,7 +19,6 @@ from hub.record.question_tables import QUESTIONS, TABLES, as_csv, as_workbook, r
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.askings import (
     FARMING,
-    FINANCE,
     answer,
     answering,
     asks,
@@ -34,30 +29,9 @@ from tests.hub.meeting.askings import (
     register,
 )
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
+from tests.hub.record.question_export_helpers import DRAFTED, PROMISED, held, proven
 
 SOON = date(2026, 12, 9)
-PROMISED, DRAFTED = "=Hoàn thành kè trước mùa lũ", "Phiếu chưa được nêu tại phiên họp"
-
-
-def held(*, private: bool = False) -> Written:
-    """Return a sitting in which one question is answered, one is owed, and one only handed in."""
-    sitting = Written(questioning_plan())
-    questioning(sitting=sitting)
-    if private:
-        sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Bí mật")))
-    sitting.given(register("A5", topic="Kè sông"), register("A6", topic="Đê biển"))
-    sitting.given(("A7", AskInWriting(to=FINANCE, topic="Vốn", text=DRAFTED)))
-    answering(asks(sitting, "A5"), "A5").after(20)
-    key = answer(sitting).id
-    sitting.given((SECRETARY, CapturePromise(answer=key, text=PROMISED, due="2027-06-30")))
-    ends(sitting)
-    asks(sitting, "A6").given((CHAIR, DeferAnswer(question=question(sitting, "A6").id)))
-    return sitting
-
-
-def proven(sitting: Written) -> tuple[VerifiedSession, Chronicle]:
-    chronicle = Chronicle()
-    return verify_journal(sitting.chain.rows, {}, chronicle.see), chronicle
 
 
 def told(sitting: Written, *, public: bool = False, today: date = SOON) -> Questions:

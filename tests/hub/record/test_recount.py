@@ -4,17 +4,14 @@ from collections.abc import Callable
 
 import pytest
 
-from db import journal
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.record.boxes import Box
 from hub.record.proof import verify_journal
-from hub.record.replay import VerificationError
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.record.records import PRESENT, Recorded, saying, written
-
-type Rows = list[journal.Row]
+from tests.hub.record.records import PRESENT, Recorded, saying
+from tests.hub.record.recount_helpers import misfit, place
 
 
 def recorded(kind: str = "named") -> Recorded:
@@ -26,17 +23,6 @@ def recorded(kind: str = "named") -> Recorded:
         record.counted(vote)
         record.ask(CHAIR, DeclareResult(vote=vote))
     return record
-
-
-def place(rows: Rows, name: str, which: int = 0) -> int:
-    """Return where an event of this name stands."""
-    return [n for n, row in enumerate(rows) if row.name == name][which]
-
-
-def misfit(rows: Rows, boxes: dict[str, Box] | None = None) -> tuple[int, str]:
-    with pytest.raises(VerificationError) as found:
-        verify_journal(written(rows), boxes or {})
-    return found.value.number, found.value.what
 
 
 def test_a_turned_ballot_is_found_when_its_result_is_declared() -> None:

@@ -17,9 +17,9 @@ from hub.meeting.verifiable.encrypted_ballots import SpoilBallot
 from hub.meeting.verifiable.key_ceremony import DischargeKeys, RejectSealing, WipeKey
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.screens import Screen
+from tests.hub.everything_helpers import LOOKERS, Glass, House
 from tests.hub.meeting.anybody import PROVEN
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.test_everything import LOOKERS, Glass, House
 from tests.hub.verifiable.council import CHOICES, MEMBERS, PRESENT, Council
 
 pytestmark = pytest.mark.slow

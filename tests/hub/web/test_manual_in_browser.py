@@ -13,7 +13,7 @@ import pytest
 from hub.catalogue import LANGUAGES
 from hub.web.manual_contents import page_files
 from tests.browsing import ROOT, faults
-from tests.hub.web.test_in_browser import SIDEWAYS
+from tests.hub.web.in_browser_helpers import SIDEWAYS
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 

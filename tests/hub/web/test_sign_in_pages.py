@@ -1,7 +1,5 @@
 """People come in by the forms they see, and land where their work is."""
 
-import re
-
 import pyotp
 import pytest
 
@@ -12,6 +10,7 @@ from hub.catalogue import text
 from hub.web.users import device_id
 from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SECRET, SON, THE_HUB
 from tests.hub.web.guests import Guest, House, where
+from tests.hub.web.sign_in_pages_helpers import digits_on
 
 
 def at_the_pin(app: House, typed: str = "1") -> Guest:
@@ -183,12 +182,6 @@ def test_display_waits_for_its_code_and_comes_in(house: House) -> None:
     clerk.open("/office/devices")
     clerk.send("/office/displays/sign-out", display=pairing.displays(house.doors)[0].id)
     assert where(wall.open("/display")) == "/pair"
-
-
-def digits_on(wall: Guest) -> str:
-    found = re.search(r'class="six"><span>(\d{3})</span> <span>(\d{3})</span>', wall.page)
-    assert found is not None
-    return found[1] + found[2]
 
 
 def test_console_tablet_and_display_stand_side_by_side_in_one_browser(house: House) -> None:

@@ -7,9 +7,9 @@ import av
 import msgspec
 import pytest
 
-from hub.meeting.media.clips import Made, Plan, Problem, Progress, Step, Subject, Wanted
-from media.clips.builder import ClipBuilder
+from hub.meeting.media.clips import Made, Problem, Progress, Step, Subject, Wanted
 from media.clips.workspace import Busy, Workspace
+from tests.media.clips.helpers import HALL, TARGET, A, B, make
 from tests.media.clips.tones import (
     Recording,
     heard,
@@ -21,19 +21,10 @@ from tests.media.clips.tones import (
     tone,
 )
 
-A, B, HALL = 440, 1000, 2200
-TARGET = -23.0
-
 
 @pytest.fixture
 def recording(tmp_path: Path) -> Recording:
     return Recording(tmp_path / "1" / "B1")
-
-
-def make(recording: Recording, wished: Plan, told: list[Progress] | None = None) -> Progress:
-    return ClipBuilder(
-        recording.folder, wished, TARGET, (told if told is not None else []).append
-    ).make()
 
 
 def of(recording: Recording, clip: str) -> Made:

@@ -12,7 +12,7 @@ from media.clips.recorded import recorded_in
 from media.recording.files import Folder, WebmFile
 from tests.browsing import CHROMIUM
 from tests.machine import needs
-from tests.media.clips.test_builder import HALL, A, B, make
+from tests.media.clips.helpers import HALL, A, B, make
 from tests.media.clips.tones import Recording, heard, plan, speech, tone
 from tests.pace import PATIENCE_MS
 

@@ -26,7 +26,7 @@ from media.engines.interface import (
     SubscribeRequest,
 )
 from media.forwarding.policy import Policy
-from tests.media.control.test_process import ROOT
+from tests.media.control.helpers import ROOT
 from tests.media.devices import HALL, Device, Grey, Tone, until
 from tests.pace import PATIENCE
 

@@ -1,9 +1,6 @@
 """Real browsers: what is sent arrives in tone and colour, and a cut is a cut."""
 
-import wave
-from array import array
 from collections.abc import AsyncIterator
-from math import pi, sin
 from pathlib import Path
 
 import pytest
@@ -15,7 +12,8 @@ from media.engines.embedded.engine import EmbeddedEngine
 from media.engines.interface import Disconnected
 from media.forwarding.consumer import Consumer
 from media.transport.udp import Address
-from tests.media.devices import MEETING, RATE, World, a_world, until
+from tests.media.devices import MEETING, World, a_world, until
+from tests.media.engines.helpers import a_tone
 from tests.media.pages import BrowserDevice, a_device, talking_browser
 from tests.media.servers import Server
 from tests.pace import Pace
@@ -28,16 +26,6 @@ pytestmark = [
 ]
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL
 BOTH = [(who, track) for who in ("A82", "A83") for track in (VOICE, THUMBNAIL)]
-
-
-def a_tone(folder: Path) -> Path:
-    """Return a file with a tone of 600 hertz."""
-    file = folder / "tone.wav"
-    sound = array("h", (int(9000 * sin(2 * pi * 600 * n / RATE)) for n in range(RATE)))
-    with wave.open(str(file), "wb") as written:
-        written.setparams((1, 2, RATE, 0, "NONE", ""))
-        written.writeframes(sound.tobytes())
-    return file
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

@@ -12,9 +12,9 @@ from hub.meeting.people import Party
 from media.control import messages
 from media.engines.interface import RequestError, SlotSpec, SubscribeRequest
 from tests.machine import needs
-from tests.media.control.test_process import Hub, a_process
+from tests.media.control.helpers import Hub, a_process
 from tests.media.devices import HALL, MEETING, until
-from tests.media.transport.test_stun import binding_request
+from tests.media.transport.stun_helpers import binding_request
 from tests.pace import PATIENCE
 from tests.places import places
 

@@ -21,10 +21,10 @@ from tests.machine import needs
 from tests.media.at_home import press_due
 from tests.media.devices import Tone
 from tests.media.from_afar import discussing
+from tests.media.network.helpers import TONE, a_browser, a_page
 from tests.media.network.routers import PUBLIC, SERVER, Site, council_and_home
-from tests.media.network.test_networks import TONE, a_browser, a_page
 from tests.media.networks import Ear, everywhere
-from tests.media.screens.test_afar import picture
+from tests.media.screens.afar_helpers import picture
 from tests.media.through_hub import Hall, reached
 from tests.pace import PATIENCE, PATIENCE_MS
 

@@ -11,23 +11,21 @@ from typing import Any
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import Browser, Page
+from playwright.async_api import Page
 
-from hub.auth.certificates import authority_file
 from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import CHROMIUM, WHOLE, started
+from tests.browsing import CHROMIUM
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
-from tests.elsewhere.devices import install_authority
 from tests.media.at_home import (
     press_due,
 )
-from tests.media.engines.test_browsers import a_tone
 from tests.media.from_afar import discussing
+from tests.media.network.helpers import BACK, SLEEP, TONE, a_browser, a_page
 from tests.media.networks import Ear, Network, a_network, everywhere
-from tests.media.pages import FLAGS, touch
+from tests.media.pages import touch
 from tests.media.through_hub import Hall, reached
 from tests.pace import Pace
 
@@ -37,7 +35,6 @@ pytestmark = [
     pytest.mark.usefixtures("bundled"),
     pytest.mark.asyncio(loop_scope="session"),
 ]
-TONE, BACK, SLEEP = 600, 3.0, 6.0
 
 
 class Afar:
@@ -91,28 +88,6 @@ async def a_far_hall(folder: Path, network: Network) -> AsyncIterator[Hall]:
         origins = (f"https://{host}:{hub.port}" for host in ("127.0.0.1", network.home))
         hub.environment["NGHITRUONG_ORIGINS"] = ",".join(origins)
         yield await discussing(hall)
-
-
-@asynccontextmanager
-async def a_browser(home: Path, command: Path, hall: Hall) -> AsyncIterator[Browser]:
-    """Give a browser that trusts the hub's authority: without HTTPS it hands out no camera."""
-    install_authority(home, authority_file(hall.hub.data / "keys"))
-    flags = [*WHOLE["args"], *FLAGS, f"--use-file-for-fake-audio-capture={a_tone(home)}"]
-    own = {**os.environ, "HOME": str(home)}
-    async with started({"executable_path": command, "args": flags, "env": own}) as browser:
-        yield browser
-
-
-async def a_page(hall: Hall, browser: Browser, address: str, person: str, door: Door) -> Page:
-    """Return somebody's screen."""
-    context = await browser.new_context(permissions=["camera", "microphone"])
-    cookies = await asyncio.to_thread(hall.cookies, person, door, f"{person}-far")
-    await context.add_cookies(
-        [{"name": name, "value": value, "url": address} for name, value in cookies.items()]
-    )
-    page = await context.new_page()
-    await page.goto(address)
-    return page
 
 
 async def speaks(hall: Hall, tablet: Page) -> None:

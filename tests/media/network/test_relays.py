@@ -23,10 +23,10 @@ from tests.machine import require
 from tests.media.at_home import (
     opens_microphone,
 )
-from tests.media.engines.test_browsers import a_tone
+from tests.media.engines.helpers import a_tone
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser
-from tests.media.screens.test_afar import LISTEN, MOVING, SIZES, Screens, entered, hears
+from tests.media.screens.afar_helpers import LISTEN, MOVING, SIZES, Screens, entered, hears
 from tests.media.servers import reachable
 from tests.media.through_hub import a_hall
 from tests.ports import free_port

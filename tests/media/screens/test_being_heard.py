@@ -20,8 +20,8 @@ from tests.media.at_home import key, opens_microphone, press_due
 from tests.media.from_afar import discussing
 from tests.media.machines import a_machine
 from tests.media.own_devices import HEADSET, AtHome, in_the_lobby
-from tests.media.screens.test_wall_sound import SPEAKER, speaking
-from tests.media.signalling.test_hearing import say
+from tests.media.screens.wall_sound_helpers import SPEAKER, speaking
+from tests.media.signalling.hearing_helpers import say
 from tests.media.sound_card import MICROPHONE, SoundCard
 from tests.media.through_hub import a_hall
 from tests.pace import PATIENCE

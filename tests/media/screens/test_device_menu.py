@@ -13,9 +13,9 @@ from tests.faults.play import until
 from tests.media.at_home import from_menu
 from tests.media.machines import a_machine, allow_devices
 from tests.media.own_devices import EARPHONES, HEADSET, choose, in_the_lobby, row
-from tests.media.screens.test_afar import SIZES, picture
-from tests.media.screens.test_home import hall
-from tests.media.screens.test_places import sends_the_hall
+from tests.media.screens.afar_helpers import SIZES, picture
+from tests.media.screens.home_helpers import hall
+from tests.media.screens.places_helpers import sends_the_hall
 from tests.media.sound_card import LOUDSPEAKER, MICROPHONE
 from tests.media.through_hub import Hall
 from tests.pace import PATIENCE

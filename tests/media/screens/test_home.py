@@ -1,76 +1,32 @@
 """A delegate's turn at home, on machines with sound cards and browsers under their usual rules."""
 
 import json
-from collections.abc import AsyncIterator
-from pathlib import Path
 
 import pytest
-from msgspec.structs import replace
 from playwright.async_api import Page
 
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.media.admission import Admit
-from hub.meeting.sitting.attendance import CheckIn
-from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
-from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (
     CHAIR,
-    DISCUSSION,
-    OPERATOR,
     REMOTE,
     RESOLUTION_TITLE,
-    SITTING,
-    council,
 )
 from tests.media.at_home import fits, from_menu, key, opens_microphone, press_due, reaches
-from tests.media.machines import Machine, a_machine, allow_devices
+from tests.media.machines import Machine, a_machine
 from tests.media.pages import touch
-from tests.media.screens.test_afar import entered
+from tests.media.screens.home_helpers import at_the_door, hall, pytestmark
 from tests.media.sound_card import MICROPHONE
-from tests.media.through_hub import Hall, HybridScreen, a_hall
+from tests.media.through_hub import Hall, HybridScreen
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.no_cover,
-    pytest.mark.timeout(240),
-    pytest.mark.usefixtures("bundled", "loopback"),
-]
-NEIGHBOURS = tuple(f"D{number}" for number in range(70, 76))
-LONG = "Công Tằng Tôn Nữ Nguyễn Hoàng Phương Thảo"
+__all__ = ["hall", "pytestmark"]
+
 CLEARLY = "Hội trường nghe rõ"
-
-
-@pytest.fixture
-async def hall(tmp_path: Path) -> AsyncIterator[Hall]:
-    """A discussion under way; seven delegates with long names are at home."""
-    planned, afar = council(quorum_needed=False), (REMOTE, *NEIGHBOURS)
-    people = tuple(
-        replace(one, name=f"{one.id} {LONG}", room="ks", seat=None) if one.id in afar else one
-        for one in planned.people
-        if one.id != OPERATOR
-    )
-    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall:
-        yield await hall.opens(
-            replace(planned, people=people),
-            (CHAIR, OpenSitting(sitting=SITTING)),
-            *((who, CheckIn(sitting=SITTING)) for who in afar),
-            (CHAIR, StartItem(item=DISCUSSION)),
-            (CHAIR, OpenRegistration()),
-        )
-
-
-async def at_the_door(machine: Machine, hall: Hall) -> Page:
-    page = await machine.open(hall, "/tablet", REMOTE, Door.SEAT)
-    await allow_devices(page)
-    await entered(page)
-    await reaches(page, "waiting")
-    return page
 
 
 async def is_called(page: Page, chair: HybridScreen) -> None:

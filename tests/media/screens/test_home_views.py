@@ -29,9 +29,9 @@ from tests.delegate_ui.sitting import (
 from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, press_due, reaches
 from tests.media.devices import Grey, Tone
 from tests.media.machines import Machine, a_machine, glance
-from tests.media.screens.test_home import NEIGHBOURS, at_the_door
-from tests.media.screens.test_home import hall as hall
-from tests.media.screens.test_home import pytestmark as pytestmark
+from tests.media.screens.home_helpers import NEIGHBOURS, at_the_door
+from tests.media.screens.home_helpers import hall as hall
+from tests.media.screens.home_helpers import pytestmark as pytestmark
 from tests.media.through_hub import Hall, HybridScreen, reached
 from tests.pace import PATIENCE
 

@@ -7,19 +7,16 @@ import pytest
 from playwright.async_api import Page
 
 from hub.auth.service import Door
-from hub.meeting.kinds import AttendanceKind
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.home import AttendFromHome
-from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import grave, pictured
-from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY, SITTING, council
+from tests.browsing import pictured
+from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY
 from tests.media.devices import Grey
 from tests.media.machines import a_machine, glance
-from tests.media.signalling.test_lobby_frames import knocks, seen_by, tells
-from tests.media.through_hub import Hall, a_hall, reached
+from tests.media.screens.lobby_bell_helpers import ARTEFACTS, looks_right, sitting
+from tests.media.signalling.lobby_frames_helpers import knocks, seen_by, tells
+from tests.media.through_hub import a_hall, reached
 
 pytestmark = [
     pytest.mark.slow,
@@ -27,22 +24,10 @@ pytestmark = [
     pytest.mark.timeout(240),
     pytest.mark.usefixtures("bundled"),
 ]
-ARTEFACTS = Path(__file__).resolve().parents[3] / "artefacts/door"
 AT_HOME = DELEGATES[10:50]
 NO_BELL = "bấm để bật chuông"
 PLAYING = """(count) => [...document.querySelectorAll('.in-lobby .face video')]
   .filter((one) => one.videoWidth > 0).length === count"""
-
-
-async def sitting(hall: Hall, *at_home: str) -> None:
-    come = RecordAttendance(sitting=SITTING, people=DELEGATES[:80], kind=AttendanceKind.PRESENT)
-    moves = ((SECRETARY, AttendFromHome(person=who)) for who in at_home)
-    await hall.opens(council(), (SECRETARY, come), *moves, (CHAIR, OpenSitting(sitting=SITTING)))
-
-
-async def looks_right(page: Page, name: str) -> None:
-    await pictured(page, ARTEFACTS / f"{name}.png")
-    assert await grave(page) == []
 
 
 async def reads_untouched(page: Page, words: str) -> None:

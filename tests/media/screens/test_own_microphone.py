@@ -13,7 +13,7 @@ from tests.delegate_ui.sitting import REMOTE, SITTING
 from tests.media.machines import a_machine, glance
 from tests.media.own_devices import HEADSET, LEVEL, choose, in_the_lobby, row
 from tests.media.pages import touch
-from tests.media.screens.test_afar import MOVING, hall
+from tests.media.screens.afar_helpers import MOVING, hall
 from tests.media.sound_card import MICROPHONE
 from tests.media.through_hub import Hall
 from tests.pace import PATIENCE, Pace

@@ -37,9 +37,10 @@ from tests.media.at_home import (
     press_due,
     reaches,
 )
-from tests.media.screens.test_afar import MOVING, SIZES, Screens, let_in, picture
-from tests.media.screens.test_afar import screens as screens
-from tests.media.screens.test_afar import talking as talking
+from tests.media.screens.afar_helpers import MOVING, SIZES, Screens, let_in, picture
+from tests.media.screens.afar_helpers import screens as screens
+from tests.media.screens.afar_helpers import talking as talking
+from tests.media.screens.places_helpers import sends_the_hall
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 
 pytestmark = [
@@ -81,22 +82,6 @@ async def hall(tmp_path: Path) -> AsyncIterator[Hall]:
             (HA, CheckIn(sitting=SITTING)),
             (CHAIR, StartItem(item=DISCUSSION)),
         )
-
-
-async def other(page: Page, words: str) -> None:
-    """Take something from the desk's other acts."""
-    await page.get_by_role("button", name="Việc khác", exact=True).first.click()
-    await page.locator(".others input").fill(words)
-    await page.get_by_role("menuitem", name=words).click()
-
-
-async def sends_the_hall(technician: Page, told: str = "đang thấy và nghe hội trường") -> None:
-    """Try out the hall's camera and sound, and send them."""
-    await other(technician, "Camera và tiếng hội trường")
-    await technician.get_by_text("Chưa gửi hình và tiếng hội trường").wait_for()
-    await technician.wait_for_function("() => document.querySelector('meter')?.value > 5")
-    await technician.get_by_role("button", name="Bắt đầu gửi").click()
-    await technician.get_by_text(told).wait_for()
 
 
 async def joins(tablet: Page, desk: Page) -> None:

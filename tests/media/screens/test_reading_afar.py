@@ -9,11 +9,11 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from tests.browsing import grave
 from tests.budgets import TABLETS
 from tests.delegate_ui.conftest import Tablet
+from tests.delegate_ui.reader_budgets_helpers import faults_of
 from tests.delegate_ui.reading import DRAFT, at_page, reads
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, REMOTE, SECRETARY
-from tests.delegate_ui.test_reader_budgets import faults_of
 from tests.media.at_home import reaches
-from tests.media.screens.test_afar import (
+from tests.media.screens.afar_helpers import (
     SIZES,
     Screens,
     entered,

@@ -8,12 +8,12 @@ from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
 from tests.delegate_ui import boxing
 from tests.delegate_ui.conftest import Tablet
-from tests.delegate_ui.test_look import looked_over
+from tests.delegate_ui.look_helpers import looked_over
 from tests.hub.verifiable.council import MEMBERS, PRESENT, QUESTION
 from tests.hub.verifiable.room import a_room
 from tests.media.at_home import reaches
 from tests.media.machines import a_machine, allow_devices
-from tests.media.screens.test_afar import entered
+from tests.media.screens.afar_helpers import entered
 from tests.media.through_hub import a_hall
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]

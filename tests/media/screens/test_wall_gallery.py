@@ -16,9 +16,9 @@ from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, DISCUSSION, OPERATOR, SITTING, council
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine
-from tests.media.screens.test_afar import picture
-from tests.media.screens.test_wall_sound import hall as hall
-from tests.media.screens.test_wall_sound import pytestmark as pytestmark
+from tests.media.screens.afar_helpers import picture
+from tests.media.screens.wall_sound_helpers import hall as hall
+from tests.media.screens.wall_sound_helpers import pytestmark as pytestmark
 from tests.media.through_hub import Hall, HybridScreen, reached
 from tests.media.walls import a_wall
 

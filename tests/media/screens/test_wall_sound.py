@@ -1,60 +1,34 @@
 """The hall hears, or is told that it doesn't: ordinary browsers, listened to at the loudspeaker."""
 
 import asyncio
-from collections.abc import AsyncIterator
 from contextlib import suppress
 from pathlib import Path
 
 import pytest
-import pytest_asyncio
 from msgspec.structs import replace
 
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from hub.meeting.sitting.session import OpenSitting
-from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, REMOTE, SITTING, TECHNICIAN, council
 from tests.faults.play import until
-from tests.media.devices import Grey, Tone
-from tests.media.from_afar import discussing
+from tests.media.devices import Tone
 from tests.media.machines import a_machine
 from tests.media.pages import touch
-from tests.media.screens.test_afar import picture
+from tests.media.screens.afar_helpers import picture
+from tests.media.screens.wall_sound_helpers import SPEAKER, hall, pytestmark, speaking
 from tests.media.sound_card import LOUDSPEAKER
-from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
+from tests.media.through_hub import Hall, reached
 from tests.media.walls import Wall, a_wall, browser_with_policy
 from tests.pace import PATIENCE
 from tests.room_display.measuring import cut, lines, overlapping
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.no_cover,
-    pytest.mark.timeout(180),
-    pytest.mark.usefixtures("bundled", "loopback"),
-    pytest.mark.asyncio(loop_scope="session"),
-]
-SPEAKER = Party(person=REMOTE)
+__all__ = ["hall", "pytestmark"]
+
 PAGE = "[data-scene=sound]"
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def hall(tmp_path: Path) -> AsyncIterator[Hall]:
-    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall:
-        yield hall
-
-
-async def speaking(hall: Hall, *, camera: bool = False) -> HybridScreen:
-    """Let somebody speak from home; return the chair's desk."""
-    chair = await (await discussing(hall)).screen(CHAIR, "desk")
-    await reached(chair)
-    seen = {Track.FULL: Grey(120, 5)} if camera else {}
-    await (await hall.screen(REMOTE)).publish(SPEAKER, {Track.VOICE: Tone(600), **seen})
-    await chair.ask(Admit(people=(REMOTE,)))
-    await chair.ask(GiveFloorTo(person=REMOTE))
-    return chair
 
 
 @pytest.mark.long

@@ -17,7 +17,7 @@ from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, OBSERVER, SECRETARY, S
 from tests.media.at_home import opens_microphone, press_due, reaches
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine, allow_devices
-from tests.media.screens.test_lobby_bell import looks_right, sitting
+from tests.media.screens.lobby_bell_helpers import looks_right, sitting
 from tests.media.through_hub import a_hall, reached
 
 pytestmark = [

@@ -1,7 +1,6 @@
 """Who may tell the hub of sound, who is told its verdict, and that two hubs agree."""
 
 import asyncio
-import json
 import secrets
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -15,11 +14,12 @@ from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.media.devices import Grey, Tone
-from tests.media.signalling.test_through_hub import A82, BEGUN
-from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
+from tests.media.signalling.hearing_helpers import say
+from tests.media.signalling.through_hub_helpers import A82, BEGUN
+from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
 from tests.pace import PATIENCE
 from tests.servers import Postgres, RedisServer
 
@@ -36,13 +36,6 @@ INSIDE = (*BEGUN, (CHAIR, Admit(people=("A82",))))
 async def hall(tmp_path: Path) -> AsyncIterator[Hall]:
     async with a_hall(tmp_path) as hall:
         yield await hall.opens(without_operator(), *INSIDE)
-
-
-async def say(screen: HybridScreen, frame: str, **fields: Any) -> None:
-    """Say a frame, and wait until the hub has taken it: it answers in order."""
-    await screen.send(json.dumps({"say": frame, **fields}))
-    with pytest.raises(MediaRejected):
-        await screen.says("answer", sdp="")
 
 
 async def told(screen: HybridScreen, **fields: Any) -> None:

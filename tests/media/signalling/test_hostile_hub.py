@@ -20,7 +20,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from media.engines.base import MAX_SUBSCRIBERS_PER_PERSON
 from media.engines.interface import Disconnected, PublishRequest, RequestError
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR
 from tests.media.devices import MEETING, Device, Grey, Tone, World, until
 from tests.media.through_hub import (
@@ -31,7 +31,7 @@ from tests.media.through_hub import (
     media_process,
     reached,
 )
-from tests.media.transport.test_stun import binding_request
+from tests.media.transport.stun_helpers import binding_request
 from tests.pace import PATIENCE
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]

@@ -1,7 +1,6 @@
 """Who is told of those at the door, whose word counts that they were seen, who gets their faces."""
 
 import asyncio
-import json
 from pathlib import Path
 
 import pytest
@@ -12,30 +11,13 @@ from hub.meeting.people import Party
 from tests.delegate_ui.sitting import CHAIR, HA, OBSERVER, REMOTE, SECRETARY, TECHNICIAN
 from tests.media.devices import Grey
 from tests.media.from_afar import discussing
-from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
-from tests.pace import PATIENCE
+from tests.media.signalling.lobby_frames_helpers import knocks, seen_by, tells
+from tests.media.through_hub import MediaRejected, a_hall, reached
 from tests.servers import Postgres, RedisServer
 
 pytestmark = pytest.mark.slow
 
 KEY = Party(person=REMOTE).key
-
-
-async def tells(screen: HybridScreen, frame: str, **fields: object) -> None:
-    await screen._socket.send(json.dumps({"say": frame, **fields}))
-
-
-async def knocks(hall: Hall, person: str = REMOTE) -> HybridScreen:
-    """Ask to enter without sending anything."""
-    screen = await hall.screen(person)
-    await tells(screen, "capture", microphone="missing")
-    await screen.until(lambda parts: "wait" in parts.get("in_lobby", {}))
-    return screen
-
-
-async def seen_by(screen: HybridScreen) -> str:
-    await screen.until(lambda parts: "seen" in parts["in_lobby"]["wait"], PATIENCE)
-    return str(screen.parts["in_lobby"]["wait"]["seen"]["name"])
 
 
 async def test_only_whoever_lets_people_in_has_to_do_with_the_door(tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from hub.addresses import lan_addresses
 from hub.auth.service import Door
 from media.transport.udp import is_taken
 from tests.failures import expects_error
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.media.through_hub import a_hall, media_process, reached
 from tests.pace import PATIENCE

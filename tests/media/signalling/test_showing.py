@@ -11,7 +11,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.discussions import discussion
-from tests.hub.meeting.media.test_gates import CLOSE, FEED, REMOTE, apart
+from tests.hub.meeting.media.gates_helpers import CLOSE, FEED, REMOTE, apart
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
 
 A82, A83 = Party(person="A82"), Party(person="A83")

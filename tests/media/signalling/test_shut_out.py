@@ -8,9 +8,9 @@ from hub.meeting.media.admission import Admit
 from hub.meeting.people import Party
 from hub.meeting.rules.settings import Settings
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.hub.meeting.media.test_gates import CLOSE, REOPEN, without_operator
+from tests.hub.meeting.media.gates_helpers import CLOSE, REOPEN, without_operator
 from tests.hub.meeting.sentences import CHAIR
-from tests.media.signalling.test_through_hub import A82, A83, BEGUN, speaking
+from tests.media.signalling.through_hub_helpers import A82, A83, BEGUN, speaking
 from tests.media.through_hub import MediaRejected, a_hall, reached
 
 pytestmark = [

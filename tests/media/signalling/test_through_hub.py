@@ -17,23 +17,20 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
 from tests.hub.served import DOORS
 from tests.machine import require
 from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
+from tests.media.signalling.through_hub_helpers import A82, A83, BEGUN, ROOM, speaking
 from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
 from tests.pace import PATIENCE, Pace
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 NAMED = {"0": "voice", "1": "thumbnail", "2": "full"}
-A82, A83, ROOM = Party(person="A82"), Party(person="A83"), Party(room="hall")
 SITE = Party(room="remote1")
 SCREEN = 3  # the place after a picture and a voice of the stage, and another voice
-BEGUN = [(CHAIR, OpenSitting(sitting="B1"))] + [
-    (who, CheckIn(sitting="B1")) for who in ("A82", "A83")
-]
 
 
 ENGINES = {
@@ -54,13 +51,6 @@ async def hall(tmp_path: Path, request: pytest.FixtureRequest) -> AsyncIterator[
     where = {f"NGHITRUONG_MEDIA_{name}": value for name, value in settings.items()}
     async with a_hall(tmp_path, **where) as hall:
         yield await hall.opens(without_operator(), *BEGUN)
-
-
-async def speaking(screen: HybridScreen, party: Party, tone: int, grey: int) -> None:
-    """Send a tone, a small and a large picture."""
-    await screen.publish(
-        party, {Track.VOICE: Tone(tone), Track.THUMBNAIL: Grey(grey), Track.FULL: Grey(grey)}
-    )
 
 
 async def test_from_the_lobby_to_the_stage_and_into_the_ears_of_others(hall: Hall) -> None:

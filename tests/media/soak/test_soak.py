@@ -1,10 +1,7 @@
 """An hour of devices that come and go: the media process takes no more at its end than before."""
 
 import asyncio
-import os
 import time
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from itertools import count
 from pathlib import Path
 
@@ -17,14 +14,13 @@ from media.control import messages
 from media.control.messages import InForce
 from media.engines.interface import Connected
 from media.forwarding.policy import Policy
-from tests.media.control.test_process import A1, A82, Hub, a_process, data
+from tests.media.control.helpers import A1, A82, Hub, a_process, data
 from tests.media.devices import HALL, MEETING, until
 from tests.media.light import Light
 from tests.media.soak.flatness import Flatness
+from tests.media.soak.helpers import MINUTES, PAUSE, speaking
 
 __all__ = ["data"]
-MINUTES = float(os.environ.get("SOAK_MINUTES", "60"))
-PAUSE = float(os.environ.get("SOAK_PAUSE", "0.5"))  # seconds between two rounds
 SITTING_ROUNDS, SILENT_ROUNDS = 50, 20
 COMING = [Party(person=who) for who in ("G1", "G2", "G3")]
 SPEAKING = (A82, *COMING)
@@ -79,23 +75,6 @@ class Soak:
         known = device.connection
         await self.hub.client.request(lambda id: messages.Kick(id, known))
         await until(lambda: device.over)
-
-
-@asynccontextmanager
-async def speaking(device: Light) -> AsyncIterator[None]:
-    """Let a device speak all the time."""
-
-    async def speaks() -> None:
-        while True:
-            device.speak()
-            await asyncio.sleep(0.02)
-
-    task = asyncio.create_task(speaks())
-    try:
-        yield
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
 
 
 async def come_and_go(soak: Soak, number: int) -> None:

@@ -17,13 +17,13 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from nghitruong.demo.screen import SocketScreen
-from tests.hub.meeting.media.test_gates import without_operator
+from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS
 from tests.media.devices import until
 from tests.media.light import Light
 from tests.media.soak.flatness import Flatness
-from tests.media.soak.test_soak import MINUTES, PAUSE, speaking
+from tests.media.soak.helpers import MINUTES, PAUSE, speaking
 from tests.media.through_hub import Hall, HybridScreen, a_hall, media_process, reached
 
 pytestmark = [pytest.mark.soak, pytest.mark.usefixtures("bundled")]

@@ -3,7 +3,6 @@
 `HISTORY_SEEDS=30` tries more histories.
 """
 
-import io
 import json
 import os
 import shutil
@@ -21,9 +20,10 @@ from hub.auth.key_history import register_key
 from hub.auth.service import AuthService
 from hub.record import backups
 from office.kit.files.tables import attachments
-from tests.nghitruong.cli.test_encrypted_backup import attach
-from tests.nghitruong.cli.test_office_backup import data as data
-from tests.nghitruong.cli.test_office_backup import opened
+from tests.nghitruong.cli.backup_histories_helpers import with_code
+from tests.nghitruong.cli.encrypted_backup_helpers import attach
+from tests.nghitruong.cli.office_backup_helpers import data as data
+from tests.nghitruong.cli.office_backup_helpers import opened
 from tests.nghitruong.cli.typed import asked, done, stopped
 
 pytestmark = pytest.mark.slow
@@ -39,12 +39,6 @@ def start_hub(data):
     register_key(AuthService(engine, key, settings.load(data)), 1)
     engine.dispose()
     return key
-
-
-def with_code(code, *arguments):
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("sys.stdin", io.StringIO(f"{code}\n"))
-        return asked(*arguments)
 
 
 def attached(data):

@@ -7,42 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from db.engine import live_engine
-from db.migrate import upgrade
 from hub.auth import keys, recovery
-from hub.auth.key_history import register_key
-from hub.auth.service import AuthService
-from hub.clock import Clock
 from hub.record import backups, installations
 from hub.record.choosing import choose_backup
 from hub.settings import Settings
-from tests.hub.served import a_hub
+from tests.nghitruong.cli.backup_owner_helpers import back_up, install, serve
 from tests.nghitruong.cli.typed import asked, done, stopped
 
 pytestmark = pytest.mark.slow
-
-
-def serve(data: Path) -> None:
-    """Do to a record what a starting hub does."""
-    settings = Settings(data_dir=data)
-    engine = live_engine(data)
-    upgrade(engine)
-    register_key(AuthService(engine, keys.load_key(settings.keys_dir), settings), Clock().now())
-    engine.dispose()
-
-
-def install(data: Path, *, in_use: bool = True) -> Path:
-    with a_hub(data) as hub:
-        serve(data)
-        if in_use:
-            hub.prepare()
-    recovery.create_code(data / "keys")
-    return data
-
-
-def back_up(data: Path, folder: Path, *options: str) -> Path:
-    told = done(asked("backup", "--data", data, "--json", folder, *options))
-    return Path(json.loads(told)["copy"])
 
 
 def as_earlier_release(folder: Path, *data: Path) -> list[Path]:

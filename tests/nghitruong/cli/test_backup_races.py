@@ -22,7 +22,7 @@ from office.kit.files.maintenance import is_needed
 from office.kit.files.store import open_store
 from office.kit.files.tables import attachments, files
 from tests.hub.served import closed_port
-from tests.nghitruong.cli.test_office_backup import HOA, opened
+from tests.nghitruong.cli.office_backup_helpers import HOA, opened
 from tests.nghitruong.cli.typed import asked, done, stopped
 
 pytestmark = pytest.mark.slow

@@ -14,8 +14,9 @@ from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import empty_text_values
 from tests.hub.crowd import prepare_vote
-from tests.hub.forked import ForkedHub, run_command
+from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub, closed_port
+from tests.nghitruong.cli.copy_helpers import nghitruong
 from tests.servers import Postgres
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
@@ -27,10 +28,6 @@ def folder(tmp_path: Path) -> Path:
         prepare_vote(hub)
         prepare_vote(hub, form=Form.SECRET)
     return tmp_path / "here"
-
-
-def nghitruong(*arguments: object, **environment: str) -> subprocess.CompletedProcess[str]:
-    return run_command(*arguments, **{"NGHITRUONG_LANGUAGE": "en"} | environment)
 
 
 def heads(told: subprocess.CompletedProcess[str]) -> dict[int, str]:

@@ -4,39 +4,21 @@ import os
 import sqlite3
 from contextlib import closing
 from pathlib import Path
-from random import Random
 
 import pytest
 from psycopg.errors import DiskFull, OutOfMemory
 
 from db.engine import LIVE_FILE
 from hub.record.failures import ReadFailure, classify_failure
-from nghitruong.app.storage import CHECKED_AT_ONCE
 from tests.failures import expects_error
+from tests.nghitruong.cli.damage_helpers import PAGE, enlarge, overwrite
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.servers import wait_until
 
-PAGE = 4096
 TIDIED = "ix_office_upload_expires_at"  # no session needs it; a hub reads it when it tidies up
-
-
-def overwrite(data: Path, name: str) -> None:
-    """Put noise in the place of the first page of a table or an index."""
-    with closing(sqlite3.connect(data / LIVE_FILE)) as record:
-        record.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        ((page,),) = record.execute("SELECT rootpage FROM sqlite_master WHERE name = ?", (name,))
-    with (data / LIVE_FILE).open("r+b") as file:
-        file.seek((page - 1) * PAGE)
-        file.write(Random(1).randbytes(PAGE))
-
-
-def enlarge(data: Path) -> None:
-    """Make a record too large to be checked before it is served."""
-    with closing(sqlite3.connect(data / LIVE_FILE)) as record:
-        record.execute(f"CREATE TABLE never_read AS SELECT zeroblob({CHECKED_AT_ONCE})")
 
 
 def test_damage_is_no_full_disk(folder: Path, stick: Path) -> None:

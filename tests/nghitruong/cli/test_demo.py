@@ -7,6 +7,7 @@ from urllib.request import urlopen
 import pytest
 
 from tests.hub.served import Hub
+from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import children_of, gone, running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.ports import free_port
@@ -32,10 +33,6 @@ ROLES = [
     "counter",
     "chair_tablet",
 ]
-
-
-def demo(data: Path, *more: str) -> list[str]:
-    return ["demo", "--data", str(data), "--port", str(free_port()), *more]
 
 
 def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -> None:

@@ -4,7 +4,6 @@ import io
 import json
 import os
 import shutil
-from contextlib import contextmanager
 from datetime import date
 from hashlib import sha256
 from random import Random
@@ -22,9 +21,9 @@ from office.centre.api_keys.tables import api_keys
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import change
 from office.kit.files.content import save_file, storage_key
-from office.kit.files.tables import attachments
-from tests.nghitruong.cli.test_office_backup import HOA, SCAN, everything, opened, work
-from tests.nghitruong.cli.test_office_backup import data as data
+from tests.nghitruong.cli.encrypted_backup_helpers import attach, back_up, damaged, files_in
+from tests.nghitruong.cli.office_backup_helpers import HOA, SCAN, everything, opened, work
+from tests.nghitruong.cli.office_backup_helpers import data as data
 from tests.nghitruong.cli.typed import asked, done, stopped
 
 pytestmark = pytest.mark.slow
@@ -51,37 +50,8 @@ def restore(monkeypatch, tmp_path):
     return run
 
 
-def attach(data, name, content):
-    with opened(data) as office:
-        digest = save_file(office, settings.load(data), io.BytesIO(content), 1)
-        with change(office, HOA, 5) as tx:
-            tx.insert(
-                attachments, table_name="unit", row_id="1", file=digest, name=name, added_at=1
-            )
-    return digest
-
-
-def back_up(data, stick, *options):
-    done(asked("backup", "--data", data, stick, *options))
-    return backups.list_backups(stick)[-1].path
-
-
-def files_in(folder):
-    return sorted(file for file in folder.rglob("*") if file.is_file())
-
-
 def stored(data):
     return {file.name: file.read_bytes() for file in files_in(data / "files")}
-
-
-@contextmanager
-def damaged(file, random):
-    sound = file.read_bytes()
-    altered = bytearray(sound)
-    altered[random.randrange(len(sound))] ^= random.randrange(1, 256)
-    file.write_bytes(altered)
-    yield
-    file.write_bytes(sound)
 
 
 def readable(stick):

@@ -1,6 +1,5 @@
 """`nghitruong export` writes a proven session as one file, and leaves a row in the audit table."""
 
-import json
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -13,18 +12,12 @@ from hub.record.shapes import Export
 from tests.hub.record.exported import file_of
 from tests.hub.record.records import everything
 from tests.hub.served import Hub
+from tests.nghitruong.cli.export_helpers import audited
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 
 
 def read(text: str | bytes) -> Export:
     return msgspec.json.decode(text, type=Export)
-
-
-def audited(folder: Path) -> list[tuple[str, dict[str, object]]]:
-    """Return the subject and detail of every export on record."""
-    with closing(sqlite3.connect(folder / "live.sqlite3")) as connection:
-        query = "SELECT subject, detail FROM audit WHERE act = 'exported' ORDER BY number"
-        return [(subject, json.loads(detail)) for subject, detail in connection.execute(query)]
 
 
 @pytest.mark.slow

@@ -1,13 +1,12 @@
 """`nghitruong import` stores a session whole, or says what is wrong and stores nothing."""
 
 import json
-import sqlite3
-from contextlib import closing
 from importlib.resources import files
 from pathlib import Path
 
 import pytest
 
+from tests.nghitruong.cli.import_helpers import events
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 
 
@@ -17,11 +16,6 @@ def session_file(folder: Path, **changes: object) -> Path:
     file = folder / "session.json"
     file.write_text(json.dumps(document), encoding="utf-8")
     return file
-
-
-def events(data: Path) -> int:
-    with closing(sqlite3.connect(data / "live.sqlite3")) as connection:
-        return int(connection.execute("SELECT count(*) FROM event").fetchone()[0])
 
 
 @pytest.mark.slow

@@ -15,11 +15,11 @@ from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import Hub
-from tests.nghitruong.cli.test_import import events
+from tests.nghitruong.cli.import_helpers import events
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.secretariat import ONE, secretariat
 from tests.office.session.importing.lists import LIST, PROGRAMME, UNSURE
-from tests.office.session.importing.test_views import session_file
+from tests.office.session.importing.views_helpers import session_file
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

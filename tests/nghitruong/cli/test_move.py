@@ -19,7 +19,7 @@ from nghitruong.cli import load_office_settings
 from nghitruong.cli.recovery import install_confirmed
 from office.admin.backups import extras, restoring
 from office.kit.stored_settings import store
-from tests.nghitruong.cli.test_office_backup import opened
+from tests.nghitruong.cli.office_backup_helpers import opened
 from tests.nghitruong.cli.typed import asked, done, stopped
 
 pytestmark = pytest.mark.slow

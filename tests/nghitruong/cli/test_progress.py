@@ -7,7 +7,7 @@ import pytest
 from hub import progress
 from nghitruong.__main__ import main
 from nghitruong.cli.progress import CLEAR_LINE, ProgressDisplay
-from tests.nghitruong.cli.test_office_backup import work
+from tests.nghitruong.cli.office_backup_helpers import work
 
 
 @pytest.fixture(autouse=True)

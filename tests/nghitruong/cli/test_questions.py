@@ -10,9 +10,9 @@ from openpyxl import load_workbook
 
 from db import journal
 from db.engine import OFFICE_FILE, write
-from tests.hub.record.test_question_export import PROMISED, held
+from tests.hub.record.question_export_helpers import PROMISED, held
 from tests.hub.served import Hub
-from tests.nghitruong.cli.test_export import audited
+from tests.nghitruong.cli.export_helpers import audited
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 
 

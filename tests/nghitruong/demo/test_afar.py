@@ -22,13 +22,13 @@ from nghitruong.demo.afar.camera import Camera
 from nghitruong.demo.afar.reels import reels_of
 from nghitruong.demo.afar.screen import MediaScreen
 from nghitruong.demo.simulation import stop_recording
-from tests.delegate_ui.conftest import RESTED
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
-from tests.media.machines import Machine, a_machine, allow_devices, glance
-from tests.media.screens.test_afar import entered, picture
+from tests.media.machines import Machine, a_machine
+from tests.media.screens.afar_helpers import picture
+from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.nghitruong.cli.test_demo import demo
+from tests.nghitruong.demo.afar_helpers import enter, hall_hears, moves
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.ports import free_port
 
@@ -42,9 +42,6 @@ HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
 ALL = {HOME, ROOM, "room/hall"}
 DELEGATE_IN_ROOM = "HG084"
 Links = dict[str, str]
-FRAMES = """Math.max(0, ...[...document.querySelectorAll("video")]
-  .filter((one) => one.videoWidth === 960 && one.checkVisibility())
-  .map((one) => one.getVideoPlaybackQuality().totalVideoFrames))"""
 
 
 @pytest.fixture
@@ -76,32 +73,8 @@ async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)
     return page
 
 
-async def enter(page: Page) -> None:
-    """Come in from home, or from a room, with microphone and camera."""
-    await allow_devices(page)
-    await page.get_by_role("button", name=text("vi", "hybrid.join")).wait_for()
-    await page.evaluate(RESTED)  # a gold key that has just appeared takes no press
-    await entered(page)
-
-
-async def moves(page: Page) -> None:
-    """Wait until a page shows a made-up camera large, picture after picture."""
-    counts: set[int] = set()
-    async with asyncio.timeout(PATIENCE):
-        while len(counts) < 5:
-            counts.add(await glance(page, FRAMES))
-            await asyncio.sleep(0.1)
-
-
 async def sending(desk: MediaScreen, parties: set[str]) -> None:
     await until(lambda: set(desk.told.get("link", {}).get("connected", ())) == parties)
-
-
-async def hall_hears(desk: MediaScreen, party: str) -> None:
-    def voice() -> dict[str, str]:
-        return dict(desk.told.get("audibility", {}).get("voices", {}).get(party, {}))
-
-    await until(lambda: voice().get("state") == "heard")
 
 
 async def next_sitting(desk: MediaScreen) -> None:

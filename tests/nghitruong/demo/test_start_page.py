@@ -16,6 +16,7 @@ from tests.browsing import faults_on
 from tests.chair_console.page import settled
 from tests.hub.served import PatientScreen
 from tests.nghitruong.cli.running import running
+from tests.nghitruong.demo.start_page_helpers import button, visitor
 from tests.pace import PATIENCE_MS
 from tests.ports import free_port
 from tests.servers import wait_until
@@ -52,16 +53,6 @@ def client(demo):
 
 def form_of(answer):
     return dict(re.findall(r'type="hidden" name="(\w+)" value="(.*?)"', answer.text))
-
-
-async def visitor(browser):
-    page = await browser.new_page(viewport={"width": 1366, "height": 768})
-    page.set_default_timeout(90_000)
-    return page
-
-
-def button(place, name):
-    return place.locator("button:visible", has_text=name).first
 
 
 @pytest.mark.slow

@@ -1,7 +1,6 @@
 """Suspending, upgrading and moving councils, with real processes."""
 
 import shlex
-import sqlite3
 import sys
 from contextlib import closing
 from io import BytesIO
@@ -9,18 +8,15 @@ from io import BytesIO
 import pytest
 from msgspec.structs import replace
 
-from db.engine import LIVE_FILE
 from hub import settings
 from hub.auth import accounts, recovery, restores
-from hub.auth.service import Door
 from hub.catalogue import text
 from nghitruong.__main__ import main
 from office.exchange.edxml.messages import Organ
 from office.exchange.edxml.writer import serialize_message
-from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.port import Away, Rejected
 from tests.failures import expects_error
-from tests.hub.meeting.sentences import CLERK, plan
+from tests.nghitruong.province.helpers import assert_restored, end_of, events_in, with_session
 from tests.office.exchange.edxml.samples import DOCUMENT
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(600)]
@@ -42,30 +38,6 @@ def install_release(folder, version):
     (folder / "bin").mkdir()
     (folder / "bin/python").write_text(RELEASE.format(python=shlex.quote(sys.executable)))
     (folder / "bin/python").chmod(0o700)
-
-
-def events_in(data):
-    with closing(sqlite3.connect(data / LIVE_FILE)) as record:
-        return record.execute("SELECT digest FROM event").fetchall()
-
-
-def with_session(province, council):
-    record = province.record_of(council)
-    record.prepare(plan())
-    cookies = record.cookies(CLERK, Door.DESK)
-    record.close()
-    return cookies
-
-
-def assert_restored(province, council, cookies):
-    """Check that a clerk must sign in again, and can work once the accounts are confirmed."""
-    host, record = council.record.hub_host, province.record_of(council)
-    assert province.http(host, cookies).get("/office").headers["location"] == "/sign-in/staff"
-    clerk = province.http(host, record.cookies(CLERK, Door.DESK))
-    assert clerk.get("/office").status_code == 503
-    restores.confirm(record.engine, restores.HUB, record.clock.now())
-    record.close()
-    assert clerk.get("/office").status_code == 200
 
 
 @expects_error("tan-phu: upgrade failed")
@@ -128,12 +100,6 @@ def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_p
 def package_from(sender, recipient):
     parties = {"sender": Organ(sender, "HĐND"), "to": (Organ(recipient, "HĐND"),)}
     return serialize_message(replace(DOCUMENT, **parties))
-
-
-def end_of(province, organ_id, token):
-    end = AxisEnd(f"http://127.0.0.1:{province.port}", organ_id, token)
-    end._headers["Host"] = f"truc.localhost:{province.port}"  # Python may not resolve that name
-    return end
 
 
 def check_exchange(province, organ_id, token):

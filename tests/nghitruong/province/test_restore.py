@@ -15,13 +15,8 @@ from nghitruong.province import records, settings
 from nghitruong.province.records import State
 from tests.failures import expects_error
 from tests.machine import require
+from tests.nghitruong.province.helpers import assert_restored, end_of, events_in, with_session
 from tests.nghitruong.province.served import a_province
-from tests.nghitruong.province.test_maintenance import (
-    assert_restored,
-    end_of,
-    events_in,
-    with_session,
-)
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

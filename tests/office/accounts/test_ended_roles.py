@@ -17,7 +17,7 @@ from office.roster.operations import get_or_create_unit
 from tests.days import day_ahead
 from tests.hub.auth.hall import ADMIN, HA
 from tests.office.members.council import BY, SIX, council
-from tests.office.roster.test_in_office import end, enter, today
+from tests.office.roster.in_office_helpers import end, enter, today
 from tests.pace import PATIENCE
 
 CLERKS = frozenset({Role.CLERK})

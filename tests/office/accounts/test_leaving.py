@@ -1,7 +1,7 @@
 """Somebody leaves: what they hold is listed, and handed over or ended."""
 
 import re
-from datetime import date, timedelta
+from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -12,111 +12,23 @@ from hub.auth import accounts, sessions
 from hub.auth.service import DAY, Door
 from hub.meeting.people import Role
 from office.calendars.tables import feeds
-from office.centre.api_keys import keys
 from office.centre.api_keys.tables import api_keys
 from office.incoming.tables import incoming
-from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.holdings import handover
 from office.kit.jobs import enqueue
 from office.kit.registry import job_kinds
 from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.tables import post
-from office.letters.permissions import has_permit
-from office.letters.tables import permits
-from office.outgoing.tables import outgoing, signers
-from office.tasks import operations
-from office.tasks.doing.links import LINKS
-from office.tasks.operations import NewTask
+from office.outgoing.tables import outgoing
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB
-from tests.office.forms import filled
-from tests.office.tasks.workshop import SAID, Workshop
-
-LAN, HEAD, MEMBER = "lan", "chanh", "uyvien"
-PAGE = f"/office/people/{LAN}"
-CLOSE = f"{PAGE}/close"
-
-
-class Office(Workshop):
-    """Lan works in the Office, under a head."""
-
-    def __init__(self, house) -> None:
-        super().__init__(house)
-        for person in (LAN, HEAD, MEMBER):
-            new = accounts.NewAccount(person=person, name=person.title())
-            accounts.add(house.doors, new, THE_HUB, house.now)
-        self.unit = self.found("Văn phòng", LAN, "office")
-        self.post = house.rows(post, "id")[-1][0]
-        with self.change() as tx:
-            tx.update(post, self.post, title="Chuyên viên")
-        self.heads_post = self.appoint(HEAD, self.unit.unit, "head")
-        self.admin = house.signed_in(ADMIN, Door.DESK)
-
-    def appoint(self, person: str, unit: int, rank: str = "member", first=date(2020, 1, 1)) -> int:
-        with self.change() as tx:
-            return tx.insert(post, unit=unit, person=person, rank=rank, title="CV", first_day=first)
-
-    def run_out(self, held: int) -> None:
-        """Let a post end by its date, with nobody pressing anything."""
-        with self.change() as tx:
-            tx.update(post, held, last_day=self.today)
-        self.house.now += DAY
-        self.today += timedelta(days=1)
-
-    def given_by(self, person: str) -> int:
-        with self.change(person) as tx:
-            new = NewTask(title="Sửa cầu", lead=self.health, due=self.today + timedelta(days=30))
-            return operations.give(tx, SAID, new)
-
-    def hold_everything(self) -> None:
-        self.given, self.owed = self.given_by(LAN), self.give(lead=self.unit, person=LAN)
-        with self.change(LAN) as tx:
-            tx.insert(permits, id=LAN, granted_by=ADMIN, at=tx.now)
-            for secret in ("nt_1111", "nt_2222"):
-                keys.add(tx, secret, f"Khóa {secret}", "data")
-            link = LINKS.grant(tx, self.given, self.health.body, "")
-            self.link = f"/task/{LINKS.keys.new(tx.connection, link, tx.now)}"
-            row = empty_text_values(incoming) | {"year": 2026, "number": 1, "serial": "1"}
-            row |= {"imported": False, "arrived": self.today, "passed_on": self.today}
-            row |= {"title": "Công văn", "state": "assigned", "assignee": LAN, "dated": None}
-            tx.insert(incoming, **row | derived_values(incoming, row))
-            blank = dict.fromkeys(("subject", "place", "link", "head"), "")
-            paper = tx.insert(
-                outgoing,
-                **blank,
-                series="letter",
-                title="Thư mời",
-                recipients=[],
-                state="signing",
-                owner=CLERK,
-                submitted_at=tx.now,
-            )
-            tx.insert(signers, outgoing=paper, field="a", capacity="", name="Lan", person=LAN)
-
-    def works(self, secret: str) -> bool:
-        with self.house.office.connect() as connection:
-            return keys.find_valid(connection, secret, keys.Purpose.DATA) is not None
-
-    def is_permitted(self) -> bool:
-        with self.house.office.connect() as connection:
-            return has_permit(connection, LAN)
-
-    def link_opens(self) -> bool:
-        return self.house.guest().open(self.link).status_code == 200
-
-    def today_of(self, person: str) -> str:
-        return self.house.signed_in(person, Door.DESK).open("/office").text
+from tests.office.accounts.helpers import CLOSE, HEAD, LAN, MEMBER, PAGE, Office, choices
 
 
 @pytest.fixture
 def office(backoffice) -> Office:
     return Office(backoffice)
-
-
-def choices(page: str, action: str) -> dict[str, str]:
-    fields = filled(page, action)
-    return {name.removeprefix("held:"): fields[name] for name in fields if name.startswith("held:")}
 
 
 def test_closing_shows_everything_and_one_press_hands_it_over(office):

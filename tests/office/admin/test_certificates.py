@@ -29,9 +29,9 @@ from office.admin import authorities
 from office.admin.server_certificate import Addresses, build_file
 from office.signing.pdf.certificates import trust_of
 from tests.hub.auth.hall import ADMIN, refused
-from tests.hub.auth.test_name_constraints import make_unconstrained
+from tests.hub.auth.name_constraints_helpers import make_unconstrained
 from tests.hub.web.guests import forms_of
-from tests.office.admin.test_settings import STALE, administrator
+from tests.office.admin.settings_helpers import STALE, administrator
 from tests.pace import PATIENCE
 from tests.ports import free_port
 

@@ -26,8 +26,8 @@ from office.kit.jobs.worker import Worker
 from office.kit.notices.sender import deliver_mail
 from office.kit.stored_settings.allowed import GROUPS, SECRETS, SERVICE_URLS
 from tests.failures import expects_error
-from tests.office.admin.test_settings import SERVER, administrator, effective
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.admin.settings_helpers import SERVER, administrator, effective
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.pace import PATIENCE
 
 pytestmark = pytest.mark.slow

@@ -23,9 +23,9 @@ from office.kit.stored_settings import store
 from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD, SON, THE_HUB, at
 from tests.hub.web.guests import where
 from tests.office.admin.audit.reading import shown
+from tests.office.admin.security_level_helpers import POLL, is_signed_in, sign_in
 
 FORM = "/office/admin/settings/security"
-POLL = {"sec-fetch-mode": "cors"}
 ACTIVE = POLL | {"x-user-active": "1"}
 DAY = 86_400
 
@@ -45,18 +45,6 @@ def open_sitting(backoffice, monkeypatch):
         monkeypatch.setattr(NoSessions, "schedule", lambda _: Schedule({1: outline}, now))
 
     return begin
-
-
-def is_signed_in(guest, door=Door.DESK, headers=POLL):
-    return guest.browser.get(f"/signed-in?door={door}", headers=headers).status_code == 200
-
-
-def sign_in(house, person, password=PASSWORD):
-    house.later(30)
-    guest = house.guest()
-    guest.open("/sign-in/staff")
-    guest.send("/sign-in/staff", login=person, password=password, code=house.code())
-    return guest
 
 
 def test_polling_is_no_activity_and_a_seat_is_never_idle(backoffice):

@@ -12,7 +12,6 @@ from msgspec.structs import force_setattr, replace
 
 from db.engine import write
 from hub.auth import certificates
-from hub.auth.service import Door
 from hub.catalogue import text
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
@@ -30,31 +29,15 @@ from office.kit.stored_settings.tables import stored_setting
 from portal.broadcast.storage import Shelf
 from tests.failures import expects_error
 from tests.hub.auth.hall import ADMIN, PASSWORD
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.admin.settings_helpers import SERVER, STALE, administrator, effective, rows
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.pace import PATIENCE
 
 MAIL = "/office/admin/mail"
 SIGN_IN = "/office/admin/settings/sign_in"
 SECRET = " two  spaces-zq "
-SERVER = {"smtp_host": "127.0.0.1", "smtp_from": ADDRESS, "smtp_security": "none"}
 ACCOUNT = {"smtp_user": "vp", "smtp_password": SECRET}
-STALE = 16 * 60
 JOB = JobKind("notices.trial", lambda job: send_mail(job.settings, ADDRESS, "A", "B"))
-
-
-def administrator(house, path):
-    admin = house.signed_in(ADMIN, Door.DESK)
-    assert admin.open(path).status_code == 200
-    return admin
-
-
-def rows(house):
-    with house.office.connect() as connection:
-        return store.read_rows(connection)
-
-
-def effective(house, **changes):
-    return store.with_stored(replace(house.doors.settings, **changes), rows(house))
 
 
 @pytest.mark.slow

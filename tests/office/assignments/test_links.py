@@ -16,7 +16,7 @@ from office.petitions.sending.tables import transfers
 from tests.hub.auth.hall import CLERK
 from tests.office.assignments.council import links_in
 from tests.office.kit.files.sending import PDF
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.letters import counter
 from tests.office.tasks.workshop import DAY
 

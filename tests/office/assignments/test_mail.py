@@ -21,8 +21,8 @@ from office.units.addresses import remember_address
 from office.units.tables import contacts
 from tests.hub.auth.hall import ADMIN, SON
 from tests.office.assignments.council import links_in
-from tests.office.kit.notices.test_mail import MailServer
-from tests.office.tasks.giving.test_giving import instruct
+from tests.office.kit.notices.helpers import MailServer
+from tests.office.tasks.giving.helpers import instruct
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from office.units.addresses import remember_address
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.assignments.council import Council, links_in
 from tests.office.deadlines.working_days import work_every_day
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.tasks.workshop import DAY
 
 POWER = Body("Công ty Điện lực")

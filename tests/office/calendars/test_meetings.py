@@ -25,7 +25,7 @@ from office.supervision.visits.tables import visits
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK
 from tests.office.forms import filled
-from tests.office.invitations.test_pages import NEW, USUAL, send, start
+from tests.office.invitations.helpers import NEW, USUAL, send, start
 from tests.office.meetings.council import BUDGET, LEGAL, STANDING, Council
 from tests.office.secretariat import Secretariat, Visitor, read_pdf
 

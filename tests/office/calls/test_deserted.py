@@ -8,7 +8,7 @@ import pytest
 
 from hub.meeting.base import HUB_ACTOR
 from nghitruong.app import live
-from tests.hub.meeting.media.test_call import call
+from tests.hub.meeting.media.call_helpers import call
 from tests.pace import PATIENCE
 
 

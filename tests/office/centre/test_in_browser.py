@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 from office.feedback.intake import new_case, new_code
 from office.feedback.store import today_of
 from office.feedback.tables import cases
-from tests.office.tasks.views.test_in_browser import elsewhere
-from tests.office.test_in_browser import context, look_at, signed_in
+from tests.office.in_browser_helpers import context, look_at, signed_in
+from tests.office.tasks.views.helpers import elsewhere
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]

@@ -26,7 +26,7 @@ from office.petitions.likeness import lineage
 from office.petitions.tables import petitions
 from office.privacy.redaction import Writer
 from office.submissions.retention import FINISH
-from tests.office.citizen_inbox.test_erased_everywhere import (
+from tests.office.citizen_inbox.erased_everywhere_helpers import (
     HER,
     SAID,
     grant,
@@ -34,8 +34,8 @@ from tests.office.citizen_inbox.test_erased_everywhere import (
     unsigned_letter,
     work,
 )
-from tests.office.citizen_inbox.test_mentions import petition
-from tests.office.citizen_inbox.test_views import KEY
+from tests.office.citizen_inbox.mentions_helpers import petition
+from tests.office.citizen_inbox.views_helpers import KEY
 from tests.office.privacy.confirming import tick_on
 from tests.office.registers import desk
 from tests.portal.contact.citizen import SENDER

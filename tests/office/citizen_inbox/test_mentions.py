@@ -4,13 +4,8 @@ import re
 
 import pytest
 from msgspec import structs
-from sqlalchemy import select
 
-from db.tables import office as metadata
 from office.citizen_inbox.receipts import reader_of_report
-from office.delegate_messages import operations as messages
-from office.delegate_messages import queries
-from office.delegate_messages.rules import TRACK
 from office.feedback import additions, dispatch
 from office.feedback import answers as case_answers
 from office.feedback import store as cases
@@ -24,67 +19,29 @@ from office.kit.jobs import enqueue
 from office.letters.tables import letters
 from office.petitions import store as register
 from office.petitions.answering.operations import notify_body
-from office.petitions.evaluation.operations import RETURNING, judge
+from office.petitions.evaluation.operations import RETURNING
 from office.petitions.likeness import lineage
 from office.petitions.tables import answers
-from office.publishing import editions
 from office.publishing.outcomes.public_texts import save_edits
-from office.publishing.petitions.drafts import drafts
-from office.publishing.petitions.offers import draft_of
-from office.submissions import store, subjects
-from office.submissions.codes import code_of
-from tests.office.citizen_inbox.test_views import KEY, erase
+from office.submissions import subjects
+from tests.office.citizen_inbox.mentions_helpers import (
+    VISIT,
+    accept,
+    message,
+    petition,
+    publish,
+    tables_with,
+)
+from tests.office.citizen_inbox.views_helpers import KEY, erase
 from tests.office.privacy.confirming import tick_on
 from tests.office.registers.desk import fill
 from tests.portal.contact.citizen import SENDER, take, took
-from tests.portal.contact.test_answers import accept_answer
+from tests.portal.contact.helpers import accept_answer
 from tests.portal.sending import look_up
 
 CU = {"name": "Hoàng Văn Cú", "phone": "0912345678"}
-VISIT = "Sở đã đến nhà ông Hoàng Văn Cú, 9 Bến Đò, bị bệnh tiểu đường. Cầu đã sửa."
 PRIVATE = "Văn Cú|9 Bến Đò|tiểu đường"
 CORRECTION = "/office/petitions/1/answers/1"
-
-
-def petition(citizen, sender, text="Sửa cầu.") -> str:
-    item = citizen.send("petition", text=text, **sender)
-    took(citizen.house.clerk, item, "petition", text="Sửa cầu.")
-    return citizen.code
-
-
-def message(street, sender, *, taken_up=True) -> str:
-    settings, content = street.house.doors.settings, store.Content(text="Thư riêng", **sender)
-    with street.change() as tx:
-        new = store.NewSubmission(track=TRACK, key=KEY, content=content, language="vi", at=tx.now)
-        id = store.add(tx.connection, store.key_of(settings), new)
-        messages.assign(tx, id, "key", "Nguyễn Văn Năm")
-        if taken_up:
-            row = queries.find(tx.connection, id)
-            messages.take_up_as_petition(tx, settings, row, "Vá mặt cầu.", "Đông")
-    return code_of(settings, id)
-
-
-def accept(street, text=VISIT, petition=1, remark="") -> None:
-    blank = dict.fromkeys(("owner", "claim", "claim_reason", "verdict", "notation"), "")
-    with street.change() as tx:
-        register.amend(tx, petition, state="answered", body="Sở Y tế", sent_on=street.today)
-        said = {"body": "Sở Y tế", "text": text, "day": street.today}
-        tx.insert(answers, petition=petition, state="sent", **said, **blank)
-        judge(tx, petition, street.today, result="resolved", result_due=None, remark=remark)
-
-
-def publish(street) -> None:
-    with street.change() as tx:
-        editions.publish(tx, "petitions", "KN-0001", draft_of(drafts(tx.connection)[-1]))
-
-
-def tables_with(house, pattern: str) -> list[str]:
-    with house.office.connect() as connection:
-        return [
-            table.name
-            for table in metadata.tables.values()
-            if re.search(pattern, str([*map(tuple, connection.execute(select(table)))]))
-        ]
 
 
 @pytest.fixture

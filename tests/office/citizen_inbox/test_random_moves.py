@@ -24,8 +24,8 @@ from tests.office.citizen_inbox.matters import COMMON_WORD, Matters
 from tests.office.delegate_messages.conftest import council, office
 from tests.office.delegate_messages.council import submit
 from tests.office.forms import filled
+from tests.office.letters.nothing_written_helpers import work_off
 from tests.office.letters.searching import readings
-from tests.office.letters.test_nothing_written import work_off
 from tests.office.members.council import Postbox
 
 __all__ = ["council", "office"]

@@ -34,10 +34,10 @@ from office.petitions.rules import State
 from office.submissions import data_requests, subjects
 from office.submissions.retention import erase_content
 from office.submissions.tables import erasure_requests, submissions
-from tests.office.citizen_inbox.test_views import KEY, erase
+from tests.office.citizen_inbox.views_helpers import KEY, erase
 from tests.office.letters.counter import PATH, WHY, did, permit, receive
-from tests.office.letters.test_identity import written
-from tests.office.letters.test_stored_names import mask_names
+from tests.office.letters.identity_helpers import written
+from tests.office.letters.stored_names_helpers import mask_names
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
 from tests.office.secretariat import read_pdf

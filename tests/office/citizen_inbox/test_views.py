@@ -6,7 +6,6 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.service import DAY
-from office.citizen_inbox.jobs import CLOSE_ENDED
 from office.citizen_inbox.queries import earliest_deadline
 from office.citizen_inbox.tables import items
 from office.feedback import answers, dispatch
@@ -15,12 +14,11 @@ from office.feedback.intake import Report, join
 from office.feedback.tables import photos, reporters
 from office.kit.council.store import save
 from office.kit.database.tables import changed_rows
-from office.kit.jobs import Job
 from office.letters.tables import letters, looks, scans
 from office.petitions.likeness import lineage
 from office.petitions.tables import petitions
-from office.submissions import subjects
 from office.submissions.tables import submissions
+from tests.office.citizen_inbox.views_helpers import KEY, close_ended, erase
 from tests.office.letters.counter import WHY, permit
 from tests.office.petitions.likeness.said import raised
 from tests.office.registers.desk import fill
@@ -29,23 +27,11 @@ from tests.portal.phone.land import from_camera
 
 UNFILED = "chưa phải là đơn hợp lệ"
 MOVED = "Không cần gửi lại"
-KEY = "k" * 32
 
 
 def logged(house) -> str:
     with house.office.connect() as connection:
         return str(connection.execute(select(changed_rows)).all())
-
-
-def erase(street, kind="submission") -> list[str]:
-    with street.change() as tx:
-        subject = subjects.load(tx.connection, f"{kind}:1")
-        return subjects.erase(tx, street.house.doors.settings, subject)
-
-
-def close_ended(house) -> None:
-    more = {"office": house.office, "settings": house.doors.settings, "progress": lambda *_: None}
-    CLOSE_ENDED.run(Job(id=0, args={}, owner=None, done=0, now=house.now, **more))
 
 
 def denounce(citizen) -> str:

@@ -13,11 +13,11 @@ from office.paperwork.store import get_edition
 from office.paperwork.tables import journal_updates
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import CLERK
-from tests.office.convening.test_views import NOTICE, OWN, opened, page
+from tests.office.convening.views_helpers import NOTICE, OWN, opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.members.council import enclosed, give_addresses, invitation_in, words_of
 from tests.office.paperwork.in_word import answer, edited, upload
-from tests.office.proceedings.test_papers import wait_for
+from tests.office.proceedings.papers_helpers import wait_for
 from tests.office.secretariat import ONE, read_pdf
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]

@@ -12,7 +12,7 @@ from office.outgoing.recipients import deliveries_of
 from office.outgoing.tables import outgoing
 from office.paperwork.store import get_edition
 from tests.office.convening.notices import saved, template
-from tests.office.convening.test_views import NOTICE, TEMPLATE, opened, page
+from tests.office.convening.views_helpers import NOTICE, TEMPLATE, opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.forms import filled
 from tests.office.members.council import SECRET, enclosed, give_addresses, words_of

@@ -5,7 +5,7 @@ import pytest
 from hub.auth.service import Door
 from tests.browsing import faults
 from tests.days import day_ahead
-from tests.office.convening.test_views import NOTICE, opened
+from tests.office.convening.views_helpers import NOTICE, opened
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

@@ -17,8 +17,8 @@ from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.connections.tables import connection_status
 from office.kit.notices.failures import FAILED
-from office.members.rules import roster_of
 from tests.hub.served import closed_port
+from tests.office.convening.mail_helpers import ROSTER
 from tests.office.convening.notices import MEETING, SUMMONS
 from tests.office.documents.papers import Papers
 from tests.office.members.council import (
@@ -31,7 +31,6 @@ from tests.office.members.council import (
     words_of,
 )
 
-ROSTER = roster_of(MEETING)
 on_sqlite = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
 
 

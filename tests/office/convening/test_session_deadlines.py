@@ -23,7 +23,7 @@ from tests.hub.meeting.electing import Electing
 from tests.hub.meeting.sentences import CLERK, Sitting85
 from tests.office.members.council import BY, council
 from tests.office.secretariat import ONE
-from tests.office.session.paper.test_misjudged import declared
+from tests.office.session.paper.misjudged_helpers import declared
 
 
 @pytest.mark.parametrize(("kind", "day"), [("Thường lệ", 3), ("Chuyên đề", 13)])

@@ -7,8 +7,10 @@ from db.engine import write
 from office.convening import mail, queries
 from office.convening.tables import replies
 from office.kit.changes import change
-from tests.office.convening.test_mail import BY, ROSTER, SUMMONS, at
-from tests.office.deadlines.test_upgrade import migrate_again
+from tests.office.convening.mail_helpers import ROSTER
+from tests.office.convening.notices import SUMMONS
+from tests.office.deadlines.helpers import migrate_again
+from tests.office.members.council import BY, at
 
 
 @pytest.mark.slow

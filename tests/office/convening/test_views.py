@@ -12,32 +12,16 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Item
 from office.documents.rules import Kind
-from office.documents.tables import paper_items
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.web.guests import where
 from tests.office.convening.notices import saved, template
+from tests.office.convening.views_helpers import ADDRESSES, NOTICE, OWN, TEMPLATE, opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.members.council import SECRET, SIX, council, enclosed, give_addresses, words_of
 from tests.office.secretariat import ONE
 
-NOTICE, OWN, ADDRESSES = f"{ONE}/convening", "/my/convening/1", f"{ONE}/addresses"
-TEMPLATE = "/office/convening/template"
 PASTED = "Họ và tên\tEmail\nA5\ta5@example.test\nAi\nA6\ta@example.test; b@example.test"
-
-
-def opened(office, *script, days=25, **settings):
-    told = {"language": "vi", **settings}
-    office.hub.environment |= {f"NGHITRUONG_{name.upper()}": str(it) for name, it in told.items()}
-    office.opens(council(day_ahead(days)), *script)
-    with papers_in(office.hub.data) as papers, papers.change() as tx:
-        tx.insert(paper_items, session=1, item="6")
-    return office.visitor("C1")
-
-
-def page(visitor, path):
-    assert visitor.open(path).status_code == 200, visitor.text()
-    return visitor.text()
 
 
 def change_settings_and_template(clerk):

@@ -11,7 +11,6 @@ from office.convening.queries import NoticeSettings, load_notice_settings
 from office.deadlines.calculator import Deadlines
 from office.deadlines.tables import rules, upgrades
 from office.kit.changes import change
-from office.kit.database.migrate import find_migrations, migrations, run_missing
 from office.kit.database.verify import reflect, verify_tables
 from office.kit.files.content import save_file
 from office.record.life.publication import publication_due
@@ -20,13 +19,9 @@ from office.record.life.tables import stages
 from office.record.resolutions.effect import IssuedResolution
 from office.supervision.store import load_statuses
 from tests.hub.auth.hall import THE_HUB
-from tests.office.supervision.test_pages import plan
+from tests.office.deadlines.helpers import migrate_again
+from tests.office.supervision.helpers import plan
 from tests.office.tasks.workshop import Workshop
-
-
-def migrate_again(connection, name):
-    connection.execute(migrations.delete().filter_by(name=name))
-    run_missing(connection, find_migrations())
 
 
 def upgrade_on(office, day):

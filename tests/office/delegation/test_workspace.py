@@ -1,12 +1,10 @@
 """The council and the delegation share modules, and neither sees the other's rows."""
 
-import io
 import re
 from datetime import timedelta
 from itertools import product
 from types import SimpleNamespace
 
-import docx
 import pytest
 from lxml import html
 from sqlalchemy import func, select
@@ -30,7 +28,6 @@ from office.kit.derived_columns import empty_text_values
 from office.kit.registry import shared_routes
 from office.kit.rights.tables import post
 from office.letters.tables import letters, steps
-from office.outgoing import operations
 from office.outgoing.tables import outgoing, signers
 from office.petitions import store
 from office.petitions.tables import petitions
@@ -38,28 +35,9 @@ from office.publishing.petitions.drafts import SENT
 from office.tasks.giving.tables import drafts
 from tests.hub.auth.hall import CLERK
 from tests.hub.web.guests import HA, SON
+from tests.office.delegation.helpers import THEIRS, issue, words_of
 from tests.office.letters import counter
-from tests.office.registers.desk import do
 from tests.office.tasks.workshop import Workshop
-
-THEIRS = {
-    "/office/petitions": "danh mục thuốc",
-    "/office/voter-meetings": "Sau kỳ họp Quốc hội",
-    "/office/letters": "thanh niên xung phong",
-    "/office/supervision": "nhà ở xã hội",
-}
-
-
-def words_of(response) -> str:
-    document = docx.Document(io.BytesIO(response.content))
-    return " ".join(document.element.body.xpath(".//w:t/text()"))
-
-
-def issue(house, paper: int) -> None:
-    do(house.clerk, paper, "number")
-    (scan,) = house.rows(outgoing, "pdf")[paper - 1]
-    with change(house.office, ActingUser("VP01", ""), house.now) as tx:
-        operations.issue_scan(tx, paper, scan)
 
 
 def test_every_shared_page_of_a_row_finds_the_rows_workspace() -> None:

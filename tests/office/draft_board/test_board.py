@@ -12,7 +12,7 @@ from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.sitting.session_changes import DeleteSession
 from hub.meeting.state.meeting import Item
 from office.documents.dossiers.paths import item_path
-from office.documents.operations import Facts, add_document, address, issue, mark_paper_item
+from office.documents.operations import address, issue, mark_paper_item
 from office.documents.rules import Kind
 from office.documents.tables import documents, renditions, versions
 from office.draft_board.follow import follow_session
@@ -26,41 +26,23 @@ from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.record.life.tables import drafts, entered
 from tests.hub.auth.hall import CLERK, SON
-from tests.office.draft_board.council import BUDGET, LEGAL, NEW
+from tests.office.draft_board.board_helpers import (
+    BOARD,
+    FEES,
+    NAME,
+    assigned,
+    file_appraisal,
+    register,
+)
+from tests.office.draft_board.council import BUDGET, LEGAL
 from tests.office.kit.files.sending import PDF
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
-from tests.office.profile.test_profile import save_profile
+from tests.office.profile.helpers import save_profile
 from tests.office.secretariat import read_pdf
-from tests.office.session.importing.test_views import handed_in, session_file
-from tests.office.tasks.doing.test_links import link_in
+from tests.office.session.importing.views_helpers import handed_in, session_file
+from tests.office.tasks.doing.helpers import link_in
 
-BOARD = "/office/sessions/1/drafts"
-FEES = "Quy định mức thu phí <b>chợ"
-NAME = "Dự thảo Nghị quyết quy định mức thu phí <b>chợ"
-
-
-def register(council, **more):
-    typed = {"title": FEES, "kind": "resolution", "submitter": "so y te", "committee": BUDGET}
-    return council.send(NEW, **typed | {"place": "1:"} | more)
-
-
-@pytest.fixture
-def assigned(council):
-    council.plan_session("Kỳ họp thứ 4", "2027-03-24")
-    register(council)
-    council.send(f"{BOARD}/assigned", BOARD, paper="12/TB-TTHĐND")
-    [(council.item,)] = council.drafts("item")
-    return council
-
-
-def file_appraisal(council):
-    """Add the document as a committee's meeting or a clerk's upload does."""
-    with council.change() as tx:
-        new = renditions.insert().values(name="a.pdf", state="ready").returning(renditions.c.id)
-        facts = Facts(session=1, item=council.item, kind=Kind.VERIFICATION, title="Thẩm tra")
-        added = add_document(tx, facts, tx.connection.scalar(new))
-    council.work()
-    return added
+__all__ = ["assigned"]
 
 
 @pytest.mark.both_databases

@@ -2,60 +2,41 @@
 
 import io
 import re
-from datetime import date
 
 import pytest
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.meeting.people import Role
-from office.documents.access import Reader, findable, select_versions, to_appraise
+from office.documents.access import Reader, findable, select_versions
 from office.documents.dossiers.folders import count_by_status, papers_where
-from office.documents.dossiers.paths import issue_path, item_path, list_path, widen_path
+from office.documents.dossiers.paths import issue_path, item_path, widen_path
 from office.documents.operations import address, issue, mark_paper_item, move
 from office.documents.rules import State
 from office.documents.shelf.lists import count_published, shelf_of
 from office.documents.tables import documents, pages, recipients, renditions, versions
-from office.kit.rights.tables import post, unit
 from office.publishing.sessions.choices import on_offer
 from office.tasks.doing.links import LINKS
 from office.tasks.reports import judge
 from office.tasks.tables import reports
 from tests.hub.web.guests import forms_of
+from tests.office.draft_board.board_helpers import BOARD, NAME, assigned, file_appraisal
 from tests.office.draft_board.council import BUDGET, LEGAL
-from tests.office.draft_board.test_board import BOARD, NAME, assigned, file_appraisal
+from tests.office.draft_board.files_helpers import (
+    LIST,
+    MEMBERS,
+    SESSION,
+    appraised_by,
+    filed,
+    render,
+)
 from tests.office.kit.files.sending import PDF
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
-from tests.office.tasks.doing.test_links import deliver, link_in
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
+from tests.office.tasks.doing.helpers import deliver, link_in
 
-__all__ = ["assigned"]
+__all__ = ["assigned", "filed"]
 
-SESSION, LIST, MEMBERS = "/office/sessions/1", list_path(1), ("A10", "A11", "A12")
 READ_FIRST = "Ban đã thẩm tra bản lần 1; dự thảo nay là lần 2."
-
-
-def render(council):
-    with council.change() as tx:
-        tx.connection.execute(renditions.update().values(state="ready", pdf=renditions.c.source))
-
-
-@pytest.fixture
-def filed(assigned):
-    """Version 1 is the submission, and version 2 the draft."""
-    with assigned.change() as tx:
-        committee = tx.connection.scalar(select(unit.c.id).filter_by(name=BUDGET))
-        held = {"unit": committee, "rank": "member", "title": "", "first_day": date(2020, 1, 1)}
-        tx.insert_all(post, [held | {"person": person} for person in MEMBERS])
-    assigned.upload("1:file", "To trinh.pdf", "phi cho.pdf")
-    assigned.accept("1:file")
-    render(assigned)
-    return assigned
-
-
-def appraised_by(council, person):
-    reader = Reader(person=person, roles=frozenset(), day=council.today)
-    with council.house.office.connect() as connection:
-        return sorted(connection.scalars(select_versions(to_appraise(reader))))
 
 
 def link_to(council, key):

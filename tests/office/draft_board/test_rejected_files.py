@@ -9,8 +9,8 @@ from office.draft_board.queries import get_draft
 from office.draft_board.rules import Duty
 from office.tasks.operations import reopen
 from office.tasks.tables import reports
-from tests.office.draft_board.test_board import assigned
-from tests.office.draft_board.test_files import appraised_by, filed
+from tests.office.draft_board.board_helpers import assigned
+from tests.office.draft_board.files_helpers import appraised_by, filed
 
 __all__ = ["assigned", "filed"]
 

@@ -8,10 +8,10 @@ from office.exchange.ends.vdxp import VdxpEnd
 from office.exchange.simulator.faults import Faults, set_faults
 from office.exchange.tables import copies
 from office.outgoing.tables import deliveries
+from tests.office.exchange.bodies_helpers import BODIES, fetch
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_bodies import BODIES, fetch
-from tests.office.exchange.test_outages import HOUR, let_pass
-from tests.office.exchange.test_real_protocols import axis, both, calls, protocol, subjects
+from tests.office.exchange.outages_helpers import HOUR, let_pass
+from tests.office.exchange.real_protocols_helpers import axis, both, calls, protocol, subjects
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import OUT, fill, read
 

@@ -6,34 +6,15 @@ from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.port import Agency
 from office.exchange.organs.tables import organs
 from office.exchange.simulator.faults import Faults, set_faults
-from office.exchange.simulator.server import running
 from office.exchange.tables import PATH, copies, inbox, outbox
 from office.kit.text import format_timestamp
 from office.outgoing.tables import deliveries
-from tests.office.exchange.councils import rounds, two_councils
+from tests.office.exchange.bodies_helpers import BODIES, axis, both, fetch
+from tests.office.exchange.councils import rounds
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import OUT, fill, read
 
-BODIES = f"{PATH}/bodies"
-
-
-@pytest.fixture
-def axis(tmp_path):
-    with running(tmp_path / "axis") as simulator:
-        yield simulator
-
-
-@pytest.fixture
-def both(axis, tmp_path, office_db, bundled):
-    with two_councils(tmp_path, office_db, exchange_url=axis.url) as councils:
-        rounds(*councils)
-        yield councils
-
-
-def fetch(council) -> str:
-    council.press(BODIES)
-    council.work()
-    return read(council.clerk, BODIES)
+__all__ = ["axis", "both"]
 
 
 def assert_the_gold_key_leads_to_mending(council) -> None:

@@ -6,12 +6,12 @@ from playwright.sync_api import expect
 from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.port import Agency
 from office.exchange.tables import PATH, inbox
-from tests.hub.web.test_in_browser import SIZES
+from tests.hub.web.in_browser_helpers import SIZES
+from tests.office.exchange.bodies_helpers import BODIES, axis, both
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_bodies import BODIES, axis, both
+from tests.office.in_browser_helpers import LOOKS, look_at
+from tests.office.kit.register.in_browser_helpers import page, press, sign_in
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.kit.register.test_in_browser import page, press, sign_in
-from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
 
 __all__ = ["axis", "both", "page"]

@@ -16,22 +16,19 @@ import pytest
 from msgspec.structs import replace
 
 from db.engine import write
-from hub.meeting.base import SECOND
 from office.exchange.outbox import wake
 from office.exchange.simulator.server import running
-from office.exchange.tables import PATH, copies, enclosures, inbox, link, outbox
-from office.kit.files.content import read_stored_file
+from office.exchange.tables import PATH, link, outbox
 from office.kit.jobs import queue
 from office.kit.text import format_timestamp
-from office.outgoing.tables import deliveries
 from tests.failures import expects_error
-from tests.office.exchange.councils import OPAQUE, rounds, two_councils
+from tests.office.exchange.councils import rounds, two_councils
+from tests.office.exchange.outages_helpers import HOUR, TITLES, check_arrived_once, let_pass
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
 from tests.pace import PATIENCE
 
 pytestmark = [on_sqlite, pytest.mark.no_cover, pytest.mark.timeout(180)]
-TITLES, HOUR = ["một", "hai", "ba"], 3600 * SECOND
 
 
 @contextmanager
@@ -50,22 +47,6 @@ def axis_process(folder, port: int = 0) -> Iterator[str]:
         "exchange", "simulate", "--state", folder, "--port", port, "--json"
     ) as it:
         yield json.loads(it.stdout.readline())["url"]
-
-
-def let_pass(monkeypatch, span: int) -> None:
-    time = queue.queue_time
-    monkeypatch.setattr(queue, "queue_time", lambda connection: time(connection) + span)
-
-
-def check_arrived_once(sender, receiver, titles: list[str]) -> None:
-    arrived = [it for it in receiver.rows(inbox, "subject", "state") if it[0]]
-    assert arrived == [(it, "waiting") for it in titles]
-    kept = [
-        read_stored_file(receiver.doors.settings, it) for (it,) in receiver.rows(enclosures, "file")
-    ]
-    assert kept == [OPAQUE + it.encode() for it in titles]
-    assert sender.rows(copies, "status") == [("01",)] * len(titles)
-    assert sender.rows(deliveries, "state") == [("sent",)] * len(titles)
 
 
 @pytest.mark.long

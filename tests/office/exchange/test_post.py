@@ -1,6 +1,6 @@
 """Two clerks send, accept, refuse, recall and replace documents through a shared folder."""
 
-from datetime import date, timedelta
+from datetime import date
 from io import BytesIO
 
 import pytest
@@ -29,32 +29,16 @@ from office.signing.child_tasks import Occasion, sign_pdf
 from office.signing.keys.file import trial_key
 from office.signing.stamps import Holder, Look, Stamp
 from office.tasks.tables import tasks
-from tests.office.exchange.councils import OPAQUE, rounds, two_councils
+from tests.office.exchange.councils import OPAQUE, rounds
+from tests.office.exchange.post_helpers import LETTER, both, in_ten_days
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, attach, fill, pdf_of, read
 from tests.office.signing.government import saved_again
 from tests.office.signing.papers import CHAIR, unsigned
-from tests.office.signing.test_verification import add_page, updated
+from tests.office.signing.verification_helpers import add_page, updated
 from tests.scanner import MARK, VIRUS, imitation
 
-LETTER = Document(
-    sender=Organ("H2.01", "Hai"),
-    to=(Organ("H1.01", "Một"),),
-    id="letter-7",
-    number="7",
-    notation="HĐND-VP",
-    subject="V/v <b>đê</b>",
-    issued=date(2026, 1, 5),
-    type_name="Công văn",
-    attachments=(Attachment("a.bin", OPAQUE),),
-)
-
-
-@pytest.fixture
-def both(tmp_path, office_db, bundled):
-    (axis := tmp_path / "axis").mkdir()
-    with two_councils(tmp_path, office_db, exchange_folder=str(axis)) as councils:
-        yield councils
+__all__ = ["both"]
 
 
 def post(council, *messages) -> None:
@@ -64,10 +48,6 @@ def post(council, *messages) -> None:
         kind = "edoc" if isinstance(one, Document) else "status"
         open_end(settings).send(BytesIO(serialize_message(one)), kind)
         council.round()
-
-
-def in_ten_days(council) -> date:
-    return localtime(council.now).date() + timedelta(days=10)
 
 
 def kept_files(council) -> int:

@@ -14,59 +14,27 @@ from office.exchange.ends.edoc import EdocEnd
 from office.exchange.ends.factory import open_end
 from office.exchange.ends.port import Away, Refused
 from office.exchange.simulator.faults import Faults, set_faults
-from office.exchange.simulator.gateway import CLIENT_ID
-from office.exchange.simulator.server import running
 from office.exchange.tables import PATH, copies, inbox, link, outbox
 from office.incoming.tables import incoming
 from office.kit.jobs import queue
 from office.outgoing.tables import deliveries
 from tests.failures import expects_error
-from tests.office.exchange.councils import rounds, two_councils
-from tests.office.exchange.test_outages import HOUR, check_arrived_once, let_pass
-from tests.office.exchange.test_post import LETTER
+from tests.office.exchange.councils import rounds
+from tests.office.exchange.outages_helpers import HOUR, check_arrived_once, let_pass
+from tests.office.exchange.post_helpers import LETTER
+from tests.office.exchange.real_protocols_helpers import axis, both, calls, protocol, subjects
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, fill, read
+
+__all__ = ["axis", "both", "protocol"]
 
 pytestmark = pytest.mark.slow
 SENT = f"{PATH}/out/1"
 on_both_protocols = pytest.mark.parametrize("protocol", ["vdxp", "gateway"])
 
 
-@pytest.fixture
-def protocol():
-    return "vdxp"
-
-
-@pytest.fixture
-def axis(tmp_path):
-    with running(tmp_path / "axis") as simulator:
-        yield simulator
-
-
-@pytest.fixture
-def both(axis, protocol, tmp_path, office_db, bundled):
-    settings = {
-        "exchange_protocol": protocol,
-        "exchange_url": axis.vdxp_url if protocol == "vdxp" else axis.url,
-        "exchange_secret": axis.secret,
-        "exchange_token_url": axis.token_url,
-        "exchange_client_id": CLIENT_ID,
-    }
-    with two_councils(tmp_path, office_db, **settings) as councils:
-        rounds(*councils)
-        yield councils
-
-
-def calls(axis, operation: str) -> int:
-    return sum(request.operation == operation for request in axis.requests)
-
-
 def messages(council) -> list:
     return [reader.read(xml.encode()) for (xml,) in council.rows(outbox, "envelope")]
-
-
-def subjects(council) -> list[str]:
-    return [subject for (subject,) in council.rows(inbox, "subject") if subject]
 
 
 def decide(council, choice: str, package: int) -> None:

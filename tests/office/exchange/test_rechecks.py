@@ -13,9 +13,9 @@ from office.kit.jobs.queue import run_now
 from office.kit.notices.tables import notice
 from office.signing.report import Report, Signature, Since, Verdict
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_post import both
+from tests.office.exchange.post_helpers import both
 from tests.office.registers.desk import IN, read
-from tests.office.signing.test_other_programs import linearized
+from tests.office.signing.other_programs_helpers import linearized
 
 __all__ = ["both"]
 

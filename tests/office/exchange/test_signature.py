@@ -15,7 +15,7 @@ from office.exchange.xml_signature import verify
 from office.signing.keys.file import trial_key
 from office.signing.report import Trust
 from tests.office.exchange.edxml.samples import FILE
-from tests.office.exchange.test_post import LETTER, both
+from tests.office.exchange.post_helpers import LETTER, both
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
 

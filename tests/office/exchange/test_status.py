@@ -8,7 +8,7 @@ from db.engine import write
 from office.exchange.migrations import v0003_note_what_was_replaced as migration
 from office.exchange.tables import PATH, copies
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_post import both
+from tests.office.exchange.post_helpers import both
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import OUT, read
 

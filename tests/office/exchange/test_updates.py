@@ -8,7 +8,7 @@ from office.exchange.tables import PATH, copies, enclosures, inbox
 from office.incoming.tables import incoming
 from office.tasks.tables import tasks
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_post import both, in_ten_days
+from tests.office.exchange.post_helpers import both, in_ten_days
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import OUT, attach, fill, read
 

@@ -11,7 +11,7 @@ from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, arrive, attach, read
 from tests.office.signing.government import saved_again
 from tests.office.signing.papers import CHAIR, unsigned
-from tests.office.signing.test_verification import add_page, updated
+from tests.office.signing.verification_helpers import add_page, updated
 
 pytestmark = pytest.mark.slow
 

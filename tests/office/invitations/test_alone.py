@@ -17,7 +17,7 @@ from office.meetings.rules import Guest
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.notes.device import Device
 from tests.office.documents.papers import papers_in
-from tests.office.invitations.test_pages import MEETING, OWN, USUAL, send, start
+from tests.office.invitations.helpers import MEETING, OWN, USUAL, send, start
 from tests.office.meetings.council import BUDGET, GROUP, LEGAL, STANDING, Council
 from tests.office.secretariat import Secretariat, Visitor
 

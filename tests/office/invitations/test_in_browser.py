@@ -5,7 +5,7 @@ import pytest
 from hub.auth.service import Door
 from tests.browsing import faults
 from tests.office.documents.intake.files import VAGUE, pdf, until
-from tests.office.invitations.test_pages import GUEST, NEW, OWN, USUAL, send, start
+from tests.office.invitations.helpers import GUEST, NEW, OWN, USUAL, send, start
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]

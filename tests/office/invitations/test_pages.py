@@ -28,7 +28,8 @@ from office.kit.rights.tables import post, suspension
 from office.kit.zalo.tables import messages
 from office.members.addresses import keep_address
 from tests.hub.meeting.sentences import ADMIN, CLERK
-from tests.office.meetings.council import BUDGET, LEGAL, STANDING, Council
+from tests.office.invitations.helpers import GUEST, MEETING, NEW, OWN, USUAL, send, start
+from tests.office.meetings.council import BUDGET, STANDING
 from tests.office.members.conftest import postbox
 from tests.office.members.council import Postbox, invitation_in
 from tests.office.secretariat import Secretariat, Visitor
@@ -37,31 +38,10 @@ from tests.pace import PATIENCE
 __all__ = ["postbox"]
 pytestmark = pytest.mark.slow
 
-NEW = "/office/meetings/new"
-MEETING = "/office/meetings/2"
-OWN = "/my/invitations/2"
-USUAL = {"body": LEGAL, "day": "26/03/2041", "venue": "Phòng 1", "agenda": "1. Phí\n2. Đất đai"}
-GUEST = "Lê An, Luật sư, an@example.test"
-
-
-def send(visitor: Visitor, path: str, status: int = 303, **fields: str | list[str]) -> None:
-    visitor.open(path)
-    response = visitor.fill_in(path, **fields)
-    assert response.status_code == status, visitor.refusal()
-    if status == 303:
-        visitor.follow(response)
-
 
 def is_refused(visitor: Visitor, path: str, reason: str = "doors.no_page") -> bool:
     response = visitor.browser.get(path)
     return response.is_client_error and text("vi", reason) in response.text
-
-
-def start(office: Secretariat) -> Visitor:
-    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
-    Council(office)
-    office.hub.start()
-    return office.visitor("A10")
 
 
 def start_with_mail(office: Secretariat, postbox: Postbox) -> Visitor:

@@ -4,22 +4,12 @@ import io
 
 import pypdfium2 as pdfium
 import pytest
-from PIL import ExifTags, Image
+from PIL import Image
 
 from office.documents.rendering.photos import bind
 from office.official.pictures import bare_photos, icon
 from office.signing.pdf.views import ink_of
-
-
-def phone_photo(format: str) -> bytes:
-    """Return a photo stored on its side, a HEIC in tiles. Upright, its top right is black."""
-    picture = Image.new("RGB", (256, 128), "white")
-    picture.paste("black", (0, 0, 64, 32))
-    exif = Image.Exif()
-    exif[ExifTags.Base.Orientation] = 6
-    exif[ExifTags.IFD.GPSInfo] = {ExifTags.GPS.GPSAreaInformation: b"my-home"}
-    picture.save(content := io.BytesIO(), format, exif=exif.tobytes(), tile_size=64)
-    return content.getvalue()
+from tests.office.kit.helpers import phone_photo
 
 
 @pytest.mark.parametrize("format", ["HEIF", "WEBP"])

@@ -9,10 +9,10 @@ from office.kit.rights import Policy
 from office.ledger import operations
 from office.ledger.sync import follow
 from office.ledger.tables import promises, words
-from office.tasks.passages import Origin
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
 from tests.office.ledger import hall
+from tests.office.ledger.helpers import done_for
 from tests.office.petitions.likeness.said import raised
 from tests.office.tasks.workshop import DAY, Workshop
 
@@ -22,13 +22,6 @@ LEDGER = "/office/ledger"
 @pytest.fixture
 def shop(backoffice) -> Workshop:
     return Workshop(backoffice)
-
-
-def done_for(shop, subject: str) -> int:
-    origin = Origin(source=subject.partition(":")[0], subject=subject, source_title="Nguồn")
-    task = shop.give(origin=origin, amount=2150, amount_of="m kè")
-    shop.judge(shop.report(task, text="Đã làm <i>xong", amount_done=2150))
-    return task
 
 
 @pytest.mark.both_databases

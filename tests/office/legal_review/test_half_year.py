@@ -19,7 +19,7 @@ from tests.office.meetings.council import LEGAL, STANDING, Council
 from tests.office.paperwork.issuing import annul_paper, issue_paper
 from tests.office.registers.desk import clerk_on, fill, read
 from tests.office.secretariat import read_pdf
-from tests.office.tasks.doing.test_links import link_in
+from tests.office.tasks.doing.helpers import link_in
 
 pytestmark = pytest.mark.long
 CITED = "Nghị quyết số 01/2026/NQ-HĐND ngày 20/07/2026 của Hội đồng nhân dân xã Tân Phú"

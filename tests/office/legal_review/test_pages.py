@@ -23,7 +23,7 @@ from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
 from tests.office.legal_review.samples import COMMUNE, EXECUTIVE, UNLAWFUL, add, record, text_of
 from tests.office.paperwork.issuing import issue_paper
-from tests.office.profile.test_profile import save_profile
+from tests.office.profile.helpers import save_profile
 from tests.office.registers.desk import arrive, attach, fill, read
 from tests.office.tasks.workshop import Workshop
 

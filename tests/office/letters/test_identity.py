@@ -3,16 +3,12 @@
 import json
 import logging
 import re
-from html import unescape
 
 import pytest
-from sqlalchemy import select
 
-from db.tables import office
 from hub.auth.service import Door
 from office.kit.database.verify import verify_tables
 from office.kit.forms.safety import SENDING
-from office.kit.tables.words import normalize_text
 from office.letters.codes import code_of, letter_in
 from office.letters.identity import Identities
 from office.letters.tables import letters, looks, scans, writers
@@ -28,27 +24,12 @@ from tests.office.letters.counter import (
     receive,
     receive_unchecked,
 )
+from tests.office.letters.identity_helpers import LOOK, NAMING, tells, written
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
 from tests.office.secretariat import read_pdf
 
-TELLING = re.compile("xuyen|ngo quat|87650321|40188776655")
-NAMING = "Bà Xuyến (KIEU THI XUYEN, 0987 650 321) ở số 77 ngõ Quạt báo có sai phạm."
 SCAN = ("Tôi là Kiều Thị Xuyến.\n" * 4000).encode()
-LOOK = f"{PATH}/writers/1"
-
-
-def tells(text: str) -> list[str]:
-    return TELLING.findall(normalize_text(unescape(text)))
-
-
-def written(backoffice) -> str:
-    """Return every row of the office and every file of the store."""
-    with backoffice.office.connect() as connection:
-        rows = [it for one in office.tables.values() for it in connection.execute(select(one))]
-    cells = [cell for row in rows for cell in row]
-    cells += [it.read_bytes() for it in backoffice.doors.settings.files_dir.glob("*/*")]
-    return " ".join(it.decode(errors="ignore") if type(it) is bytes else str(it) for it in cells)
 
 
 def attach(clerk, name="Đơn Kiều Thị Xuyến.txt", content=SCAN):

@@ -15,12 +15,12 @@ from office.letters.importing.wording import STATES, kind_in, split_writer
 from office.letters.tables import letters, steps, writers
 from office.outgoing.tables import outgoing
 from tests.office.letters.counter import PATH, did, receive
+from tests.office.letters.importing_helpers import DENOUNCER
 from tests.office.letters.searching import Somebody, files_of, found, rows_of
 from tests.office.petitions.importing.files import as_csv, as_xlsx
 from tests.office.registers.desk import fill
 
 IMPORT = f"{PATH}/import"
-DENOUNCER = Somebody("Lý Thị Quyễnhoắc", "17 đường Ngoạchướm, xã An", "0917364528", "046173829105")
 UNCLEAR = Somebody("Tạ Thị Nghuệchoàm", "39 kiệt Suỵtloẵng, xã An", "0939586741", "046395041327")
 ORDINARY = Somebody("Đỗ Văn Hoẵngkhuýp", "52 phố Luỵnhoắt, xã An", "0952718963", "046517263549")
 WORDS = Somebody("Thu tiền Khoẵngxuýt", "Đã xác minh Truỵchoẻo", "0111222333", "0444555666")

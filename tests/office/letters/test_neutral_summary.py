@@ -7,7 +7,7 @@ from office.letters.forms import MoveForm
 from office.letters.tables import letters
 from office.privacy.redaction import Writer, doubtful_spans, mask_writer
 from office.privacy.reporters import writer_in
-from tests.office.citizen_inbox.test_mentions import tables_with
+from tests.office.citizen_inbox.mentions_helpers import tables_with
 from tests.office.letters.counter import PATH, receive
 from tests.office.registers.desk import IN, arrive, fill, read
 

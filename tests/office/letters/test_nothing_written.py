@@ -7,7 +7,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 import unicodedata
 import zipfile
 from datetime import date
@@ -16,24 +15,23 @@ from pathlib import Path
 from urllib.parse import quote, urlencode
 
 import pytest
-from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
-from office.kit.jobs.tables import State, jobs
 from office.kit.registry import pages
 from office.kit.rights.tables import post, unit
 from office.letters.reception.paths import DAYS, REGISTER, SCHEDULE, VISITS
 from office.letters.store import PATH
 from tests.days import day_ahead
 from tests.office.kit.files.sending import patch
+from tests.office.letters.nothing_written_helpers import work_off
 from tests.office.letters.searching import Somebody, files_of, found
 from tests.office.members.council import Postbox, give_addresses
 from tests.office.petitions.importing.files import as_xlsx
+from tests.office.routes_helpers import ROLES, filled
 from tests.office.secretariat import Secretariat, Visitor, secretariat
-from tests.office.test_routes import ROLES, filled
 from tests.pace import PATIENCE
 
 BY_LETTER = Somebody("Lý Thị Quyễnhoắc", "17 đường Ngoạchướm, xã An", "0917364528", "046173829105")
@@ -245,21 +243,6 @@ def export(office: Secretariat, clerk: Visitor) -> None:
         answer = clerk.browser.post(f"{PATH}/export", data=sent | {"all": "1", "export": format})
         assert answer.status_code == 303
     work_off(office)
-
-
-def work_off(office: Secretariat) -> None:
-    """Let the worker do every job now, the morning's digest too."""
-    once, deadline = jobs.c.periodic.is_(None), time.monotonic() + 2 * PATIENCE
-    left = select(jobs.c.kind, jobs.c.state).where(once, jobs.c.state != State.DONE)
-    with office.tables() as engine, engine.connect() as connection:
-        connection.execute(
-            jobs.update().where(once, jobs.c.state == State.WAITING).values(due_at=1)
-        )
-        connection.commit()
-        while unfinished := connection.execute(left).all():
-            connection.rollback()
-            assert time.monotonic() < deadline, unfinished
-            time.sleep(0.1)
 
 
 def walk(visitor: Visitor, who: str) -> Written:

@@ -5,7 +5,7 @@ from office.kit.notices.tables import notice
 from tests.hub.auth.hall import THE_HUB
 from tests.office.admin.audit.reading import csv_rows
 from tests.office.letters.counter import PATH, WHY, permit, receive
-from tests.office.letters.test_identity import tells
+from tests.office.letters.identity_helpers import tells
 from tests.office.registers.desk import fill, read
 
 LOOKS = f"{PATH}/looks"

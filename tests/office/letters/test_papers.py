@@ -16,7 +16,7 @@ from office.outgoing.tables import outgoing
 from office.paperwork.tables import texts
 from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import PATH, WHY, WRITER, did, permit, receive
-from tests.office.letters.test_identity import written
+from tests.office.letters.identity_helpers import written
 from tests.office.members.council import words_of
 from tests.office.paperwork import in_word
 from tests.office.paperwork.in_word import answer, keep_words, questions

@@ -9,17 +9,16 @@ from db.engine import write
 from office.kit.changes import change
 from office.kit.database.tables import changed_rows
 from office.kit.database.verify import verify_tables
-from office.kit.jobs.queue import run_now
 from office.kit.jobs.tables import jobs
 from office.letters.identity import Identities
-from office.letters.jobs import MASK_NAMES
 from office.letters.reception.paths import DAYS, REGISTER, VISITS
 from office.letters.reception.tables import visits
 from office.letters.tables import letters, looks, steps, writers
 from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import PATH, WRITER, did, permit, receive, receive_unchecked
-from tests.office.letters.reception.test_visits import arrive, hear, plan, turn
-from tests.office.letters.test_identity import written
+from tests.office.letters.identity_helpers import written
+from tests.office.letters.reception.helpers import arrive, hear, plan, turn
+from tests.office.letters.stored_names_helpers import mask_names
 from tests.office.members.council import words_of
 from tests.office.registers.desk import fill
 
@@ -45,12 +44,6 @@ def test_pages_papers_and_the_export_mask_a_stored_name(backoffice):
     ((outcome,),) = backoffice.rows(jobs, "outcome")
     sheet = load_workbook(io.BytesIO(clerk.open(outcome["link"]).content)).active
     assert "Tức […] kể." in [cell for row in sheet.values for cell in row]
-
-
-def mask_names(backoffice):
-    with write(backoffice.office) as connection:
-        run_now(connection, MASK_NAMES)
-    backoffice.work()
 
 
 @pytest.fixture

@@ -24,8 +24,8 @@ from tests.office.library.amending import (
     rewording,
 )
 from tests.office.library.search.samples import add_checked
-from tests.office.supervision.life.test_library import library as library
-from tests.office.supervision.life.test_views import send
+from tests.office.supervision.life.library_helpers import library as library
+from tests.office.supervision.life.views_helpers import send
 
 OF_BASE = f"Nghị quyết số {BASE}"
 NO_END = "Giao Ủy ban nhân dân tỉnh thực hiện."

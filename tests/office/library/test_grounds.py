@@ -18,9 +18,9 @@ from tests.office.library.amending import (
     later,
     load,
 )
-from tests.office.supervision.life.test_library import add
-from tests.office.supervision.life.test_library import library as library
-from tests.office.supervision.life.test_views import send
+from tests.office.supervision.life.library_helpers import add
+from tests.office.supervision.life.library_helpers import library as library
+from tests.office.supervision.life.views_helpers import send
 
 REPEAL = f"Bãi bỏ Nghị quyết số {BASE}."
 

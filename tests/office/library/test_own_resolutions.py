@@ -25,8 +25,16 @@ from office.record.life.tables import entered
 from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import relations, resolutions
 from tests.hub.auth.hall import CLERK
-from tests.office.library.reading.test_periods import HEADED, read
-from tests.office.supervision.life.test_library import OLD, OURS, add, confirm, library, load, press
+from tests.office.library.reading.periods_helpers import HEADED, read
+from tests.office.supervision.life.library_helpers import (
+    OLD,
+    OURS,
+    add,
+    confirm,
+    library,
+    load,
+    press,
+)
 
 __all__ = ["library"]
 REPEAL = f"Điều 2. Bãi bỏ Nghị quyết số {OLD} ngày 01 tháng 7 năm 2020 của Hội đồng nhân dân tỉnh."

@@ -24,7 +24,7 @@ from office.library.texts import INDEX_REST, ActArgs, index_rest, load_text, sto
 from office.record.life.tables import entered
 from office.similarity.process import MODEL_PROCESS
 from office.similarity.questions import read_question
-from tests.office.deadlines.test_upgrade import migrate_again
+from tests.office.deadlines.helpers import migrate_again
 from tests.real_models import install_real_model
 
 CLERK = ActingUser("C1", "")

@@ -14,17 +14,13 @@ from office.privacy.tables import reissues
 from office.submissions.mail import OUTBOX
 from tests.hub.auth.hall import CLERK
 from tests.office.letters.counter import permit
+from tests.office.lost_codes.helpers import KEY, NOTHING, PATH, reissue
 from tests.office.registers.desk import fill
 from tests.office.submissions.jobs import run_jobs
 from tests.portal.contact.citizen import SENDER, WRITER, took
 from tests.portal.sending import look_up, receipt_code
 
 ADDRESS = "xuyen@example.test"
-PATH, KEY, NOTHING = "/office/lost-codes", "k" * 32, "Không tìm thấy"
-
-
-def reissue(clerk, subject, check="call_back", **typed):
-    return fill(clerk, PATH, subject=subject, identity_check=check, **SENDER | typed)
 
 
 def test_a_reissued_code_is_logged_and_ends_the_old_one(citizen, house):

@@ -13,7 +13,7 @@ from office.ml_models.processor import processor_is_too_old
 from office.petitions.likeness import meaning
 from office.record.transcripts.model import missing_requirement
 from tests.nghitruong.cli.typed import asked, stopped
-from tests.office.admin.test_settings import administrator
+from tests.office.admin.settings_helpers import administrator
 from tests.office.kit.files.sending import post
 
 # NumPy means to raise, but on a Core 2 it may not get that far.

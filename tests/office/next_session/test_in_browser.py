@@ -7,7 +7,7 @@ from hub.auth.service import Door
 from hub.meeting.people import Role
 from tests.browsing import faults
 from tests.days import day_ahead
-from tests.office.next_session.test_views import add_term, new_clerk, opened
+from tests.office.next_session.helpers import add_term, new_clerk, opened
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

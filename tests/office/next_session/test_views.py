@@ -6,22 +6,20 @@ import pytest
 from lxml.html import fromstring
 from msgspec.structs import replace
 
-from hub.auth import accounts
 from hub.auth.audit import AuditAction, entries_about
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person, Role
-from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session_changes import SetConvener
 from office.deadlines.calculator import Deadlines
 from office.kit.changes import change
-from office.kit.council.store import save
 from office.next_session.views import PATH
 from office.roster.operations import begin_term, save_list
 from office.roster.rules import Delegate, with_role
 from tests.days import day_ahead
 from tests.office.members.council import BY, SIX, council, words_of
+from tests.office.next_session.helpers import add_term, new_clerk, opened
 from tests.office.secretariat import ONE
 from tests.office.session.importing.lists import Preview
 
@@ -29,40 +27,11 @@ pytestmark = pytest.mark.timeout(60)
 TWO = "/office/sessions/2"
 
 
-def new_clerk(office, *roles):
-    account = accounts.NewAccount(person="lan", name="Đỗ Thị Lan", standing=(Role.CLERK, *roles))
-    accounts.add(office.hub.doors, account, BY, office.hub.clock.now())
-    return office.visitor("lan")
-
-
 def open_steps(visitor, path):
     rows = fromstring(visitor.open(path).text).xpath("//ol[contains(@class, 'steps-list')]/li")
     return [
         row.findtext(".//b") for row in rows if row.findtext(".//small").startswith("Chưa xong")
     ]
-
-
-def gold_link(visitor, path):
-    return fromstring(visitor.open(path).text).xpath("//a[contains(@class, 'gold')]/@href")[0]
-
-
-def opened(office):
-    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
-    return office.opens(replace(council(day_ahead(2)), settings=Settings(late_after_minutes=7)))
-
-
-def add_term(office, first_day):
-    day = date.fromisoformat(first_day)
-    chair = with_role(Delegate(person="N1", name="Hà Văn Mới"), "chair", {})
-    with office.tables() as engine, change(engine, BY, office.hub.clock.now()) as tx:
-        save(tx, level="commune", name="Hội đồng nhân dân xã Tân Phú", venue="Nhà văn hóa")
-        begin_term(tx, "I", "", date(2021, 7, 1))
-        save_list(
-            tx,
-            begin_term(tx, "II", "", day),
-            day,
-            [chair, Delegate(person="A5", name="Nguyễn Văn A5")],
-        )
 
 
 def test_only_the_day_and_the_programme_are_typed(office):

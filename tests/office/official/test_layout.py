@@ -14,8 +14,8 @@ from office.official.pdf.strips import WIDTH, Face
 from office.official.prose import blocks_of, words_of
 from office.official.texts import annex_reference, letter_subject, shares
 from tests.office.official.papers import minutes
-from tests.office.official.test_pdf import laid_out
-from tests.office.official.test_word import saved
+from tests.office.official.pdf_helpers import laid_out
+from tests.office.official.word_helpers import saved
 from tests.office.secretariat import read_pdf
 
 ONE, SEVERAL = "Kính gửi: Sở Y tế", "Kính gửi: Sở Y tế; Bà Hoa (thôn 1; xã Ea Tul)"

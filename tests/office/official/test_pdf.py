@@ -9,23 +9,13 @@ from pyhanko.sign.fields import enumerate_sig_fields
 
 from office.official.document import Paragraph, Style, Table
 from office.official.files import official_pdf, place_of
-from office.official.pdf.form import strips_of
-from office.official.pdf.line_breaks import Typesetter
-from office.official.pdf.strips import HEIGHT, WIDTH, paginate
+from office.official.pdf.strips import HEIGHT, WIDTH
 from office.official.texts import pieces
 from tests.machine import needs
 from tests.office.official.papers import EDE, SPOKEN, minutes, pages_of, preflight
+from tests.office.official.pdf_helpers import laid_out, measure
 
 pytestmark = pytest.mark.usefixtures("bundled")
-
-
-def measure(text, face):
-    return len(text) * face.size * 0.16
-
-
-def laid_out(paper):
-    """Return pages as `paged` does, with letters that are all of one width."""
-    return paginate(strips_of(Typesetter(measure), paper))
 
 
 def words_on(page):

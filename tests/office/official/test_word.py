@@ -17,15 +17,11 @@ from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx, read_blocks, read_returned
 from tests.fuzz.limits import processor_limit
 from tests.machine import needs
-from tests.office.kit.tables.formats import test_docx as bare
+from tests.office.kit.tables.formats import helpers as bare
 from tests.office.official.papers import BLOCKS, minutes, png
+from tests.office.official.word_helpers import saved
 
 ONE, TWO, THREE = (Paragraph(f"Đoạn {word}.", key=word) for word in ("một", "hai", "ba"))
-
-
-def saved(file):
-    file.save(made := io.BytesIO())
-    return made.getvalue()
 
 
 def edited(edit):

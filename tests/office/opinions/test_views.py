@@ -5,7 +5,7 @@ import pytest
 from hub.auth.service import Door
 from office.opinions.tables import forms
 from tests.days import day_ahead
-from tests.office.convening.test_views import opened, page
+from tests.office.convening.views_helpers import opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.members.council import words_of
 

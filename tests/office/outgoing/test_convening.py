@@ -1,27 +1,19 @@
 """A convening notice takes its number from the register, or brings a typed one into it."""
 
-from datetime import timedelta
-
 import pytest
 from msgspec.structs import asdict
 
 from hub.errors import UserError
 from office.convening import queries, registration
 from office.convening.mail import store_details
-from office.convening.rules import Details, Summons
 from office.outgoing import operations
 from office.outgoing.recipients import deliveries_of
 from office.outgoing.series import SUMMONS, next_number
 from office.outgoing.tables import outgoing
-from tests.office.convening.test_views import NOTICE, opened
+from tests.office.convening.views_helpers import NOTICE, opened
+from tests.office.outgoing.helpers import notice
 from tests.office.outgoing.papers import DAY, on
 from tests.office.registers.desk import fill
-
-
-def notice(number: str) -> Summons:
-    details = Details(day=DAY, answer_by=DAY + timedelta(9), number=number, signer="Hồ Viết Lực")
-    facts = {"council": "HĐND", "session": "Kỳ họp thứ 5", "venue": "", "mark": ""}
-    return Summons(details=details, events=(), lines=(), template=None, **facts)
 
 
 def test_a_notice_without_a_number_waits_and_is_told_the_one_it_gets(office_db):

@@ -21,7 +21,7 @@ from office.paperwork.tables import withheld
 from office.roster.tables import mandates, terms
 from tests.hub.auth.hall import HA, SON, THE_HUB
 from tests.office.exchange.councils import rounds
-from tests.office.exchange.test_post import both
+from tests.office.exchange.post_helpers import both
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.outgoing.papers import CHAIR, on, submitted
 from tests.office.registers.desk import OUT, attach, do, pdf_of, read

@@ -16,8 +16,8 @@ from office.record.resolutions.effect import Effects
 from office.registers.notation import number_key
 from office.tasks.escalation import operations as escalation
 from office.tasks.escalation.rules import Rung
+from tests.office.outgoing.helpers import notice
 from tests.office.outgoing.papers import DAY, issued, on
-from tests.office.outgoing.test_convening import notice
 from tests.office.tasks.workshop import Workshop
 
 SPELLINGS = (

@@ -11,23 +11,12 @@ from office.paperwork.drafts import paper_path
 from office.paperwork.secrecy import erase_papers, withhold_paper
 from office.paperwork.tables import texts
 from tests.hub.auth.hall import CLERK, SON
+from tests.office.paperwork.corrections_helpers import begin, printed
 from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition
-from tests.office.paperwork.test_pages import PATH, SUBJECT
-from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import said
+from tests.office.paperwork.pages_helpers import PATH, SUBJECT
+from tests.office.supervision.helpers import said
 
 pytestmark = pytest.mark.slow
-
-
-def begin(house, subject):
-    path = paper_path(subject)
-    house.clerk.open(path)
-    location = house.clerk.fill_in(f"{path}/correct").headers["location"]
-    return location.removeprefix("/office/papers/").replace("/", ":")
-
-
-def printed(house, subject):
-    return " ".join(read_pdf(house.clerk.open(f"{paper_path(subject)}/file").content).split())
 
 
 def corrected(house):

@@ -22,9 +22,10 @@ from office.roster.operations import begin_term, save_list
 from office.roster.rules import Delegate, with_role
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.web.guests import forms_of
+from tests.office.paperwork.corrections_helpers import begin
+from tests.office.paperwork.editing_helpers import finished_in_word
 from tests.office.paperwork.in_word import (
     answer,
-    edited,
     preview,
     questions,
     take,
@@ -32,17 +33,12 @@ from tests.office.paperwork.in_word import (
     without_marks,
 )
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
-from tests.office.paperwork.test_corrections import begin
-from tests.office.paperwork.test_pages import PATH, SUBJECT
+from tests.office.paperwork.pages_helpers import PATH, SUBJECT
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import said
+from tests.office.supervision.helpers import said
 from tests.office.tasks.workshop import Workshop
 
 pytestmark = pytest.mark.slow
-
-
-def finished_in_word(clerk, path, changes):
-    return edited(clerk.open(f"{path}/file?as=docx").content, changes)
 
 
 def test_title_and_recipients_are_edited_and_the_rest_follows_the_record(backoffice, record):

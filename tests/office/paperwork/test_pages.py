@@ -19,11 +19,10 @@ from tests.hub.auth.hall import SON
 from tests.hub.web.guests import forms_of
 from tests.office.hooking import implement
 from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition, submit_paper
+from tests.office.paperwork.pages_helpers import PATH, SUBJECT
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import said
+from tests.office.supervision.helpers import said
 from tests.office.tasks.workshop import Workshop
-
-SUBJECT, PATH = "sample:1", "/office/papers/sample/1"
 
 
 def test_a_paper_is_edited_issued_and_corrected(backoffice, record):

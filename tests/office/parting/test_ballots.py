@@ -12,10 +12,10 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.delegate_messages.council import page, submit
+from tests.office.in_browser_helpers import LOOKS, look_at, signed_in
 from tests.office.members.council import SIX, council
-from tests.office.parting.test_parting import PART, PARTING, enter_two_terms
-from tests.office.session.importing.test_in_browser import press
-from tests.office.test_in_browser import LOOKS, look_at, signed_in
+from tests.office.parting.helpers import PART, PARTING, enter_two_terms
+from tests.office.session.importing.in_browser_helpers import press
 
 NAMESAKES = "STT;Họ và tên;Năm sinh;Tổ\n1;Nguyễn Văn A5;1950;1\n2;nguyễn văn A4;;7"
 

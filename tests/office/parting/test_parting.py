@@ -1,6 +1,6 @@
 """A5 was a delegate of the last term, and a namesake has had that id in this one."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 from msgspec.structs import replace
@@ -16,35 +16,21 @@ from office.kit.changes import change
 from office.kit.notices.inbox import list_notices
 from office.publishing import editions
 from office.publishing.sessions import public
-from office.roster.contacts import Contact, load_contacts, save_contacts
-from office.roster.operations import add_delegate, begin_term
+from office.roster.contacts import Contact, load_contacts
+from office.roster.operations import add_delegate
 from office.roster.queries import term_on
-from office.roster.rules import Delegate, Position, with_role
+from office.roster.rules import Delegate
 from tests.hub.auth.hall import THE_HUB
 from tests.office.delegate_messages.council import FIVE, page, submit
 from tests.office.documents.notes.device import QUESTION, Device
-from tests.office.documents.offline.test_lending import leased
+from tests.office.documents.offline.helpers import leased
+from tests.office.parting.helpers import GROUP, PART, PARTING, SECOND, enter_two_terms
 from tests.office.roster.lists import serving
 from tests.pace import PATIENCE
 from tests.portal.live.published import session
 from tests.servers import wait_until
 
 pytestmark = pytest.mark.slow
-
-PART, PARTING = "/office/people/A5/part", "/office/partings/1"
-FIRST, SECOND = date(2016, 7, 1), date(2021, 7, 1)
-GROUP = (Position("group", "Tổ 1", "Tổ viên"),)
-
-
-def enter_two_terms(engine, people=("A1", "A4", "A5")):
-    with change(engine, THE_HUB, 1) as tx:
-        for name, day, born in (("I", FIRST, "1963-02-01"), ("II", SECOND, "1994-02-01")):
-            term = begin_term(tx, name, "", day)
-            for person in people:
-                delegate = Delegate(person=person, name=f"Nguyễn Văn {person}", positions=GROUP)
-                delegate = with_role(delegate, "chair" if person == "A1" else "delegate", {})
-                add_delegate(tx, term, day, replace(delegate, born=born))
-        save_contacts(tx, {"A5": Contact("binh@example.org", "0912345678")}, "vi")
 
 
 @pytest.fixture

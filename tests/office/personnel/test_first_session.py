@@ -31,7 +31,7 @@ from tests.chair_console.page import SETTLED, TAKEN
 from tests.days import day_ahead
 from tests.hub.auth.hall import THE_HUB
 from tests.office.documents.dossiers.sittings import wait_until
-from tests.office.next_session.test_views import new_clerk
+from tests.office.next_session.helpers import new_clerk
 from tests.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]

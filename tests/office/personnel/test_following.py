@@ -19,7 +19,7 @@ from office.record.account_builder import elected_posts
 from tests.hub.auth.hall import THE_HUB
 from tests.office.admin.audit.rights import RightsWatch
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE, Hall, chairs, roster_of, serve
-from tests.office.personnel.test_pages import press
+from tests.office.personnel.helpers import press
 
 VICE = Post(id="pct", name="Phó Chủ tịch HĐND tỉnh")
 EXECUTIVE = Post(id="ub", name="Chủ tịch UBND tỉnh")

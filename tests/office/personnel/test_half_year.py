@@ -7,7 +7,7 @@ from office.documents.tables import versions
 from office.paperwork.drafts import paper_path
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
 from tests.office.personnel.council import COUNCIL_CHAIR, MATTER, PAGE, Hall, chairs, serve
-from tests.office.personnel.test_pages import REQUEST, answer_path, press
+from tests.office.personnel.helpers import REQUEST, answer_path, press
 
 DAY = 24 * 3600
 pytestmark = pytest.mark.long

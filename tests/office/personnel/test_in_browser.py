@@ -37,7 +37,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, items, people, 
 from tests.office.documents.dossiers.sittings import wait_until
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE
 from tests.office.secretariat import ONE
-from tests.office.session.paper.test_sheet_counts import HERE, MEMBERS, chosen, current
+from tests.office.session.paper.sheet_counts_helpers import HERE, MEMBERS, chosen, current
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]

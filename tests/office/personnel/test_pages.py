@@ -18,7 +18,6 @@ from office.kit.changes import change
 from office.kit.jobs.tables import jobs
 from office.kit.rights.tables import post
 from office.paperwork.drafts import paper_path
-from office.personnel.queries import matter_key
 from office.roster.operations import update_delegate
 from office.roster.queries import body_kinds
 from office.roster.rules import with_positions, with_role
@@ -34,19 +33,7 @@ from tests.office.personnel.council import (
     roster_of,
     serve,
 )
-
-REQUEST = f"ratification:1-{matter_key('9')}-council"
-
-
-def press(visitor, action, **fields):
-    visitor.open(PAGE)
-    answer = visitor.fill_in(action, **fields)
-    assert answer.status_code == 303, visitor.refusal()
-    visitor.open(PAGE)
-
-
-def answer_path(hall):
-    return f"{PAGE}/answers/{hall.vote_id}-0"
+from tests.office.personnel.helpers import REQUEST, answer_path, press
 
 
 def test_an_election_gives_the_request_and_the_roster_and_an_annulment_takes_them_back(backoffice):

@@ -20,7 +20,7 @@ from tests.nghitruong.cli.typed import asked, done
 from tests.office.forms import filled
 from tests.office.kit.files.sending import PDF
 from tests.office.petitions.importing.files import as_csv
-from tests.office.petitions.report.test_published import RESULTS
+from tests.office.petitions.report.helpers import RESULTS
 from tests.office.petitions.sending.desk import HEALTH, Desk
 from tests.office.session.reading.office_files import real
 

@@ -21,8 +21,8 @@ from office.tasks.tables import tasks
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.meetings.council import STANDING
 from tests.office.paperwork.in_word import answer, edited, upload, with_line
-from tests.office.proceedings.test_papers import clerk as clerk
-from tests.office.proceedings.test_papers import path_of, wait_for
+from tests.office.proceedings.papers_helpers import clerk as clerk
+from tests.office.proceedings.papers_helpers import path_of, wait_for
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

@@ -12,8 +12,8 @@ from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.tasks.tables import tasks
 from tests.office.meetings.council import STANDING
-from tests.office.proceedings.test_papers import clerk as clerk
-from tests.office.proceedings.test_papers import path_of
+from tests.office.proceedings.papers_helpers import clerk as clerk
+from tests.office.proceedings.papers_helpers import path_of
 from tests.office.secretariat import read_pdf
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

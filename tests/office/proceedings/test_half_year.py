@@ -13,7 +13,7 @@ from office.official.texts import dated
 from tests.hub.meeting.sentences import CLERK
 from tests.office.meetings.council import LEGAL
 from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition, submit_paper
-from tests.office.proceedings.test_preparation import (
+from tests.office.proceedings.preparation_helpers import (
     MATTER,
     MEETING,
     NOTICE,

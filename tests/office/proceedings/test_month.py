@@ -15,7 +15,7 @@ from tests.clocks import Sleeper
 from tests.days import day_ahead
 from tests.hub.served import by_command
 from tests.office.documents.papers import papers_in
-from tests.office.proceedings.test_papers import ARTEFACTS
+from tests.office.proceedings.papers_helpers import ARTEFACTS
 from tests.office.secretariat import read_pdf
 from tests.office.setup import journey
 from tests.office.signing.authority import PASSWORD, Authority

@@ -1,14 +1,10 @@
 """A body's papers at a real hub, from the draft to tasks, promises and the council's dossier."""
 
-import time
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from sqlalchemy import select
 
-from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
@@ -17,99 +13,34 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.state.host_state import BodyRules, MeetingPurpose, NoteKind
-from hub.meeting.state.meeting import Item
 from nghitruong.__main__ import main
 from office.documents.operations import mark_paper_item
 from office.draft_board.operations import add as add_draft
-from office.kit.changes import change
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK
 from office.ledger.rules import Verdict
 from office.ledger.verdicts import judged_promises
-from office.outgoing.operations import add_signature, issue_scan, number_on_paper
+from office.outgoing.operations import add_signature
 from office.outgoing.recall import recall
-from office.outgoing.series import next_number, workspace_of
+from office.outgoing.series import workspace_of
 from office.outgoing.tables import outgoing, signers
 from office.proceedings.tables import duties, editions, edits
 from office.proceedings.wording import WORDING
 from office.supervision import tables as supervision
 from office.tasks.operations import cancel
 from office.tasks.tables import helpers, tasks
-from tests.hub.meeting.sentences import CLERK, plan
+from tests.hub.meeting.sentences import CLERK
 from tests.office.documents.papers import papers_in
-from tests.office.meetings.council import BUDGET, CONCLUSION, LEGAL, STANDING, Council, opening
-from tests.office.secretariat import read_pdf
+from tests.office.meetings.council import BUDGET, CONCLUSION, LEGAL, STANDING, opening
+from tests.office.proceedings.papers_helpers import (
+    clerk,
+    path_of,
+    wait_for,
+)
 from tests.office.signing.bureau import ISSUE, shown
-from tests.pace import PATIENCE
 
-ARTEFACTS = Path(__file__).parents[3] / "artefacts" / "proceedings"
-DRAFT = "Dự thảo Nghị quyết về mức thu phí chợ"
+__all__ = ["clerk"]
+
 slow = pytest.mark.slow
-
-
-class Clerk:
-    def __init__(self, office, engine):
-        self.office = office
-        self.engine = engine
-        items = (Item(id="7", title=DRAFT), Item(id="8", title="Dự thảo khác"))
-        self.council = Council(office, plan(items=items))
-        self.today = self.council.now.date()
-
-    def start(self):
-        self.office.hub.start()
-        self.web = self.office.visitor(CLERK)
-
-    def held(self, body, *commands, **fields):
-        planned = self.council.plan(body, **fields)
-        script = [(planned.presiding, one) for one in (*commands, CloseSitting(sitting="B1"))]
-        return self.office.hub.prepare(planned, *opening(planned), *script)
-
-    def change(self):
-        return change(self.engine, ActingUser(CLERK, ""), self.office.hub.clock.now())
-
-    def rows(self, table):
-        with self.engine.connect() as connection:
-            return connection.execute(select(table).order_by(*table.primary_key)).all()
-
-    def post(self, path, step, key="", **fields):
-        assert self.web.open(f"{path}?line={key}").status_code == 200
-        self.web.fill_in(f"{path}/{step}", **fields)
-        return self.web.refusal()
-
-    def issue(self, path, **fields):
-        assert self.post(path, "submit", **fields) == ""
-        row = self.rows(outgoing)[-1]
-        with self.change() as tx:
-            number_on_paper(tx, row.id, next_number(tx.connection, row.series, self.today))
-            issue_scan(tx, row.id, row.pdf)
-        return self.rows(outgoing)[-1]
-
-    def read(self, path):
-        content = self.web.browser.get(f"{path}/file").content
-        ARTEFACTS.mkdir(parents=True, exist_ok=True)
-        (ARTEFACTS / f"{Path(path).name}.pdf").write_bytes(content)
-        return " ".join(read_pdf(content, "-raw").split())
-
-    def agenda(self, number):
-        meeting = self.office.meeting(number)
-        return [meeting.items[key].title for key in meeting.agenda]
-
-
-@pytest.fixture
-def clerk(office):
-    with office.tables() as engine:
-        yield Clerk(office, engine)
-
-
-def path_of(number, name):
-    return f"/office/meetings/{number}/papers/{name}"
-
-
-def wait_for(condition):
-    deadline = time.monotonic() + PATIENCE
-    while not (result := condition()):
-        assert time.monotonic() < deadline
-        time.sleep(0.25)
-    return result
 
 
 def test_a_vote_is_worded_for_a_body_and_its_title_is_kept():

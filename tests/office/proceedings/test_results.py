@@ -24,8 +24,8 @@ from office.record.loader import strictly_open_account
 from office.tasks.tables import tasks
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.meetings.council import STANDING, opening
-from tests.office.proceedings.test_papers import clerk as clerk
-from tests.office.proceedings.test_papers import path_of
+from tests.office.proceedings.papers_helpers import clerk as clerk
+from tests.office.proceedings.papers_helpers import path_of
 
 ROAD = "Kinh phí sửa đường"
 AGENDA = (ROAD, "Đầu tư công", Item(id="9", title="Nhà văn hóa", parent="11"))

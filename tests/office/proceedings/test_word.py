@@ -10,7 +10,7 @@ from office.outgoing.tables import outgoing
 from office.paperwork.tables import texts
 from tests.office.meetings.council import LEGAL, STANDING
 from tests.office.paperwork import in_word
-from tests.office.proceedings.test_papers import Clerk, path_of
+from tests.office.proceedings.papers_helpers import Clerk, path_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

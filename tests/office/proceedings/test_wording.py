@@ -17,8 +17,8 @@ from office.proceedings.wording import TOPICS, Line, Writer, printed_lines, say,
 from office.record.loader import strictly_open_account
 from tests.office.documents.papers import papers_in
 from tests.office.meetings.council import LEGAL, opening
-from tests.office.proceedings.test_papers import clerk as clerk
-from tests.office.proceedings.test_papers import path_of
+from tests.office.proceedings.papers_helpers import clerk as clerk
+from tests.office.proceedings.papers_helpers import path_of
 
 
 @pytest.mark.parametrize(

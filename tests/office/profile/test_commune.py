@@ -25,9 +25,9 @@ from office.session.reading import read_session
 from portal.application import application
 from portal.kit.portal import Portal
 from tests.hub.meeting.sentences import CLERK, plan
-from tests.office.profile.test_profile import NAME, save_profile, switch
+from tests.office.profile.helpers import NAME, save_profile, switch
 from tests.office.secretariat import read_pdf, secretariat
-from tests.office.session.importing.test_views import handed_in, session_file
+from tests.office.session.importing.views_helpers import handed_in, session_file
 from tests.office.session.reading.office_files import left_out
 
 PROVINCIAL = re.compile(

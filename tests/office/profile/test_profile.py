@@ -15,21 +15,10 @@ from office.places.tables import communes
 from office.profile.rules import NEEDS
 from tests.office.backoffice import CLERK
 from tests.office.feedback.conftest import street
+from tests.office.profile.helpers import NAME, save_profile, switch
 from tests.portal.conftest import public
 
 __all__ = ["public", "street"]
-
-NAME = "Hội đồng nhân dân xã Tân Phú"
-
-
-def save_profile(clerk, name="HĐND xã tân phú", **fields):
-    clerk.open(PROFILE_PAGE)
-    return clerk.fill_in(PROFILE_PAGE, name=name, **fields)
-
-
-def switch(clerk, **fields):
-    clerk.open(PROFILE_PAGE)
-    return clerk.fill_in(MODULES_PAGE, **fields)
 
 
 def modules_on(backoffice):

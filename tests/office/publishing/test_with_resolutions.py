@@ -17,7 +17,7 @@ from office.record.resolutions.tables import resolutions
 from tests.days import day_ahead
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
-from tests.office.next_session.test_views import gold_link
+from tests.office.next_session.helpers import gold_link
 from tests.office.publishing.council import PAGE, WITHDRAW, Council
 from tests.office.publishing.published import Planted
 from tests.office.record.archive.issued import issue_all

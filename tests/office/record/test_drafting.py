@@ -6,51 +6,31 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from db.journal import Row
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.people import Sex
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting, ResumeSitting, SuspendSitting
-from hub.meeting.speaking.floor import EndSpeech, GiveFloor
-from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.speaking.written_opinions import SendInWriting
 from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.vote_end import CloseVote
-from hub.record.proof import VerifiedSession
-from hub.record.replay import replay
 from office.record.account import Account, Part
-from office.record.account_builder import AccountBuilder
 from office.record.drafting import SpeechText, Wording, draft
 from office.record.drafting.floor import respondent, speaker_of
 from office.record.minutes.settings_views import spelled, stored_form
-from tests.hub.golden.journals import FOLDER, lines_of
+from tests.hub.golden.journals import FOLDER
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
 from tests.office.publishing.published import sat
 from tests.office.record.accounts import account_of
+from tests.office.record.drafting_helpers import PRIVATE, discussing, golden_account, spoken
 
 GOLDEN = [path for path in sorted(FOLDER.glob("*.jsonl")) if ".seen" not in path.name]
-PRIVATE = "Kế hoạch phòng thủ"
 
 
 def worded(account: Account) -> str:
     return "\n".join(line.text for line in draft(account))
-
-
-def spoken(record: Recorded, person: str) -> str:
-    speech = record.ask(CHAIR, GiveFloor(request=record.ask(person, AskToSpeak())))
-    record.now += 112_000_000
-    record.ask(CHAIR, EndSpeech(speech=speech))
-    return speech
-
-
-def discussing() -> Recorded:
-    record = Recorded()
-    record.opened()
-    record.ask(CHAIR, StartItem(item="2"), OpenRegistration())
-    return record
 
 
 def delicate(record: Recorded) -> None:
@@ -141,19 +121,6 @@ def test_of_a_state_secret_only_its_place_and_times_are_told(part: Part) -> None
     assert PRIVATE not in msgspec.json.encode(account).decode()
     assert account.export.speeches == account.export.votes == ()
     assert "2. Nội dung mật\nTừ 07 giờ 53 phút đến 07 giờ 55 phút." in worded(account)
-
-
-def golden_account(path: Path, part: Part) -> Account:
-    """These journals keep no ballot boxes, so they are replayed but not recounted."""
-    rows = [
-        Row(*line[:5], line[5].encode(), bytes.fromhex(line[6]), bytes.fromhex(line[7]))
-        for line in lines_of(path)
-    ]
-    teller = AccountBuilder()
-    for step in replay(rows):
-        teller.see(step)
-    head = rows[-1].number, rows[-1].digest
-    return teller.account(1, VerifiedSession(step.after, head, frozenset()), part, ())  # type: ignore[arg-type]
 
 
 @pytest.mark.slow

@@ -17,7 +17,7 @@ from office.record.minutes.rules import Entry, ManualEdit, apply_edits, screened
 from office.record.personal_reasons import states_any, trace_of, without_reasons
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded
-from tests.hub.record.test_sheets import Rated
+from tests.hub.record.sheets_helpers import Rated
 from tests.office.record.accounts import account_of
 
 REASONS = {

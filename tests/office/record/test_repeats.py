@@ -26,6 +26,7 @@ from office.record.resolutions.decided import draft_decisions
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import PRESENT, Recorded
 from tests.office.record.accounts import account_of
+from tests.office.record.repeats_helpers import texts
 from tests.office.secretariat import read_pdf
 
 MINUTE = 60_000_000
@@ -45,12 +46,6 @@ def decide(record, count, reason=None, title="Nghị quyết"):
     record.ask(CHAIR, OpenVote(vote=vote, repeat_reason=reason))
     record.pressed(vote, PRESENT[:count], Choice.FOR)
     return record.over(vote)
-
-
-def texts(account):
-    lines = draft(account)
-    assert len({line.key for line in lines}) == len(lines)
-    return {line.key: line.text for line in lines}
 
 
 def test_a_repeat_replaces_the_result_until_it_is_annulled(record):

@@ -2,30 +2,15 @@
 
 import pytest
 
-from hub.meeting.votes.vote_results import DeclareResult
 from office.record.account import Part
 from office.record.annexes.files import annex_contents
 from office.record.archive.akoma import debate_xml
 from office.record.drafting import draft
 from tests.hub.golden.journals import FOLDER
-from tests.hub.meeting.sentences import CHAIR
-from tests.hub.record.records import PRESENT, Recorded
 from tests.office.record.accounts import account_of
-from tests.office.record.test_drafting import golden_account
-from tests.office.record.test_repeats import texts
-
-
-def with_two_votes() -> tuple[Recorded, str, str]:
-    """Return a named and a secret vote of 70, with A1, A69 and A70 cut off."""
-    record = Recorded()
-    record.opened()
-    record.lost = frozenset({"A1", "A69", "A70"})
-    named = record.voting()
-    record.pressed(named, PRESENT[:65])
-    record.over(named)
-    secret = record.counted(record.secret())
-    record.ask(CHAIR, DeclareResult(vote=secret))
-    return record, named, secret
+from tests.office.record.drafting_helpers import golden_account
+from tests.office.record.repeats_helpers import texts
+from tests.office.record.unreached_helpers import with_two_votes
 
 
 @pytest.fixture(scope="module")

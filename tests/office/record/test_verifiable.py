@@ -21,7 +21,7 @@ from tests.office.official.papers import pages_of
 from tests.office.record.accounts import account_of
 from tests.office.record.replay.looking import Past
 from tests.office.secretariat import ONE
-from tests.office.session.paper.test_views import PAPER, printed
+from tests.office.session.paper.views_helpers import PAPER, printed
 
 pytestmark = pytest.mark.usefixtures("bundled")
 NOTICE = "Cách bỏ phiếu này chưa được chuyên gia độc lập thẩm định."

@@ -30,7 +30,7 @@ from office.record.account import Part
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.record.records import PRESENT, Recorded
 from tests.office.record.accounts import account_of
-from tests.office.record.test_repeats import texts
+from tests.office.record.repeats_helpers import texts
 
 TITLE = "Bầu Chủ tịch HĐND xã"
 POST = Post(id="ct", name="Chủ tịch HĐND xã", proposer="Thường trực HĐND")

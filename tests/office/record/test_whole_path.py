@@ -12,7 +12,7 @@ from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.meeting.people import Role
 from tests.hub.real_session import People
-from tests.hub.test_real_session import Course
+from tests.hub.real_session_helpers import Course
 from tests.nghitruong.cli.typed import asked, done
 from tests.office.record.archive.sessions import VI, verified
 from tests.office.record.minutes.desk import MINUTES, SUBMIT, page
@@ -22,7 +22,7 @@ from tests.office.session.reading.office_files import real, real_path
 from tests.office.signing.authority import Authority
 from tests.office.signing.bureau import ISSUE, SIGN, shown, with_file
 from tests.office.signing.others import others_accept
-from tests.office.signing.test_verification import add_page, updated
+from tests.office.signing.verification_helpers import add_page, updated
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

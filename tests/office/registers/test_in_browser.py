@@ -6,12 +6,12 @@ from playwright.sync_api import expect
 from nghitruong.demo.office.incoming import add_demo_arrivals
 from nghitruong.demo.office.outgoing import add_demo_papers
 from office.outgoing.series import MINUTES
-from tests.hub.web.test_in_browser import SIZES
+from tests.hub.web.in_browser_helpers import SIZES
+from tests.office.in_browser_helpers import LOOKS, look_at
+from tests.office.kit.register.in_browser_helpers import page, press, sign_in
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.kit.register.test_in_browser import page, press, sign_in
 from tests.office.outgoing.papers import CHAIR, on, submitted
 from tests.office.registers.desk import IN, OUT, attach, pdf_of
-from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
 
 __all__ = ["page"]

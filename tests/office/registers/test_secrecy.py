@@ -6,7 +6,7 @@ import pytest
 
 from office.kit.files.tables import attachments
 from tests.office.documents.pipeline.samples import GOODS, pdf_with_lines
-from tests.office.documents.rendering.test_word_stamps import WATERMARKED
+from tests.office.documents.rendering.word_stamps_helpers import WATERMARKED
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, arrive, attach, fill, issue, pdf_of, read
 

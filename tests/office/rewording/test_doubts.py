@@ -2,31 +2,23 @@
 
 import pytest
 
-from db.engine import write
 from office.admin.health.runner import check_site
 from office.kit.changes import change
 from office.kit.database.verify import verify_tables
 from office.kit.derived_columns import derived_values
-from office.kit.jobs.queue import run_now
 from office.kit.rights.tables import unit
 from office.letters.tables import letters, looks, steps
-from office.rewording.jobs import REVIEW
 from office.rewording.store import PATH
 from office.rewording.tables import entries
 from tests.hub.auth.hall import THE_HUB
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.letters.counter import PATH as LETTERS
 from tests.office.letters.counter import WHY, did, permit, receive_unchecked
-from tests.office.letters.test_identity import written
+from tests.office.letters.identity_helpers import written
+from tests.office.rewording.helpers import review
 
 SUMMARY = "Thu tiền sai ở Công ty Hòa Phát. Biên lai do Trường giữ."
 TODO = "có thể làm lộ tên"
-
-
-def review(backoffice):
-    with write(backoffice.office) as connection:
-        run_now(connection, REVIEW)
-    backoffice.work()
 
 
 def look(clerk, entry=1):

@@ -14,7 +14,7 @@ from office.rewording.sources import Matter
 from office.rewording.tables import Kind, entries
 from tests.hub.auth.hall import THE_HUB
 from tests.office.letters.counter import receive
-from tests.office.rewording.test_doubts import review
+from tests.office.rewording.helpers import review
 
 ORIGINAL = "Ông Công tố cáo trưởng Công an xã nhận tiền của Công ty."
 MENDED = ORIGINAL.replace("Ông Công", "Ông […]")

@@ -14,12 +14,12 @@ from office.session.reading.commands import plan_of
 from tests.browsing import faults, pictured_now
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import CHAIR, CLERK, people
+from tests.office.in_browser_helpers import ARTEFACTS, LOOKS, look_at, signed_in
 from tests.office.members.council import SIX, council
+from tests.office.roster.in_office_helpers import enter
 from tests.office.roster.lists import FIRST, ROSTER, SECOND
-from tests.office.roster.test_in_office import enter
+from tests.office.session.importing.in_browser_helpers import press
 from tests.office.session.importing.lists import PROGRAMME
-from tests.office.session.importing.test_in_browser import press
-from tests.office.test_in_browser import ARTEFACTS, LOOKS, look_at, signed_in
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

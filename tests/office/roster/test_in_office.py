@@ -17,38 +17,20 @@ from office.kit.rights.tables import post
 from office.roster.departures import read_departures
 from office.roster.in_office import Mandates
 from office.roster.operations import (
-    add_delegate,
-    begin_term,
-    end_mandate,
     get_or_create_unit,
     resume_mandate,
     update_delegate,
 )
 from office.roster.queries import delegates_on, term_on
-from office.roster.rules import Delegate, Position
+from office.roster.rules import Position
 from office.roster.tables import Mandate, details, mandates
 from office.supervision.teams import list_teams
 from tests.days import day_ahead
 from tests.hub.web.guests import where
 from tests.office.members.council import BY, SIX, council
 from tests.office.petitions.meetings.planning import ACT, ONE, add_communes, plan
+from tests.office.roster.in_office_helpers import FIRST_DAY, end, enter, today
 from tests.office.supervision.visits import travelling
-
-FIRST_DAY = date(2021, 7, 1)
-GROUP = (Position("group", "Tổ 1", "Tổ viên", "member"),)
-
-
-def enter(engine, *people):
-    with change(engine, BY, 1) as tx:
-        term = begin_term(tx, "X", "2021-2026", FIRST_DAY)
-        for person in people:
-            add_delegate(tx, term, FIRST_DAY, Delegate(person=person, name=person, positions=GROUP))
-
-
-def end(engine, person, day):
-    with change(engine, BY, 1) as tx:
-        row = tx.connection.execute(select(mandates).filter_by(person=person)).one()
-        end_mandate(tx, row, day)
 
 
 @pytest.fixture
@@ -62,10 +44,6 @@ def engine(office):
     with office.tables() as engine:
         enter(engine, *SIX, "X1")
         yield engine
-
-
-def today():
-    return date.fromisoformat(day_ahead(0))
 
 
 def test_a_list_loses_its_leavers_but_not_those_whom_the_clerk_has_yet_to_type(office_db):

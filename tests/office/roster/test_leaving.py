@@ -17,7 +17,7 @@ from office.tasks.operations import NewTask
 from office.tasks.tables import tasks
 from tests.days import day_ahead
 from tests.hub.auth.hall import CLERK
-from tests.office.accounts.test_leaving import choices
+from tests.office.accounts.helpers import choices
 from tests.office.delegate_messages.conftest import council
 from tests.office.delegate_messages.council import FOUR
 from tests.office.roster.lists import FIRST, ROSTER, import_list, submit

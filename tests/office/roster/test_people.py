@@ -18,17 +18,12 @@ from office.roster.tables import mandates
 from office.session.reading import read_session
 from office.session.reading.contact_cells import find_contact
 from tests.hub.auth.hall import ADMIN, CLERK, SON, THE_HUB
-from tests.office.profile.test_profile import save_profile
+from tests.office.profile.helpers import save_profile
 from tests.office.roster.lists import ROSTER, import_list, panel, preview, serving, submit
+from tests.office.roster.people_helpers import LIST
 from tests.office.session.importing.lists import PROGRAMME
 
 COMMUNE = Profile(level=CouncilLevel.COMMUNE, name="Hội đồng nhân dân xã Tân Phú")
-LIST = """STT;Họ và tên;Chức vụ;Địa chỉ e-mail (nếu có);SĐT liên hệ
-1;Lê Văn An;Chủ tịch HĐND xã; An.LV@xa.test ;912345678
-2;Võ Thị Dung;Trưởng Ban Văn hóa - Xã hội;dung@xa;+84 987.654.321
-3;Phạm Văn Cường;Phó Bí thư, Chủ tịch UBND xã;không có;
-4;Trần Thị Bình;Ủy viên Ban Kinh tế - Ngân sách;;
-"""
 CONTACTS = {"DB001": ("an.lv@xa.test", "0912345678"), "DB002": ("", "0987654321")}
 
 

@@ -18,9 +18,9 @@ from tests.days import day_ahead
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.meetings.council import DELEGATION, LEGAL, Council
 from tests.office.members.council import BY, SIX, council
+from tests.office.roster.in_office_helpers import enter
 from tests.office.roster.lists import FIRST, ROSTER, import_list, panel, submit
-from tests.office.roster.test_in_office import enter
-from tests.office.session.membership.test_sessions import by_hand, clerk
+from tests.office.session.membership.helpers import by_hand, clerk
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

@@ -24,7 +24,7 @@ from office.written_questions.operations import submit as submit_question
 from office.written_questions.rules import Question
 from office.written_questions.tables import questions
 from tests.hub.auth.hall import ADMIN, CLERK, HA, THE_HUB
-from tests.office.accounts.test_leaving import choices
+from tests.office.accounts.helpers import choices
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.roster.lists import FIRST, ROSTER, SECOND, import_list, panel, preview, submit
 from tests.office.tasks.workshop import SAID, Workshop

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from hub.auth.service import Door
 from tests.browsing import ROOT, faults, pictured_now
 from tests.hub.auth.hall import ADMIN
-from tests.office.record.recordings.test_retention import add_minutes, record
+from tests.office.record.recordings.retention_helpers import add_minutes, record
 from tests.pace import PATIENCE_MS
 from tests.portal.contact.citizen import PDF, SENDER
 

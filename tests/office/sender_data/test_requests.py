@@ -11,7 +11,6 @@ from alembic.operations import Operations
 from db.engine import write
 from hub.auth.service import DAY, MINUTE, Door
 from office import submissions
-from office.feedback.identity import Contact
 from office.feedback.intake import Report, join
 from office.feedback.screening.erasure import move_to_letters
 from office.feedback.tables import cases, reporters
@@ -22,41 +21,11 @@ from office.submissions.data_requests import count_overdue
 from office.submissions.tables import erasure_requests, request_notes
 from tests.hub.auth.hall import CLERK
 from tests.office.letters.counter import permit
-from tests.office.letters.test_identity import written
+from tests.office.letters.identity_helpers import written
 from tests.office.registers.desk import fill, read
+from tests.office.sender_data.helpers import KEY, ONE, OTHER_KEY, ask, grant, post, press, report
 from tests.portal.contact.citizen import PDF, SENDER, WRITER, took
 from tests.scanner import MARK, VIRUS, imitation, use_scanner
-
-ONE = "/office/erasure/1"
-KEY, OTHER_KEY = "a" * 32, "b" * 32
-
-
-def post(citizen, **fields: str):
-    answer = citizen.guest.browser.post("/privacy", data={"code": citizen.code} | fields)
-    citizen.guest.page = answer.text
-    return answer
-
-
-def ask(citizen, kind: str, note: str = "") -> str:
-    assert post(citizen, confirmed="1", kind=kind, words=note).status_code == 200
-    return citizen.guest.text()
-
-
-def press(clerk, action: str, request: str = ONE):
-    clerk.open(request)
-    return clerk.fill_in(f"{request}/{action}")
-
-
-def grant(clerk, request: str = ONE, **fields):
-    assert press(clerk, "data", request).status_code == 200, clerk.text()
-    return clerk.fill_in(f"{request}/grant", **fields)
-
-
-def report(citizen, street) -> None:
-    """Make a public report, and hold its link."""
-    sent = {"contact": Contact(**SENDER), "photos": (street.photo(),)}
-    street.routed(key=KEY, said="Hố trước nhà hoẵng", **sent)
-    citizen.code = f"/feedback/{street.case(1).code}#k={KEY}"
 
 
 @pytest.mark.both_databases

@@ -42,9 +42,9 @@ from tests.hub.web.guests import where
 from tests.office.convening.notices import SUMMONS
 from tests.office.documents.papers import Papers, papers_in
 from tests.office.forms import filled
+from tests.office.in_browser_helpers import LOOKS, look_at, signed_in
 from tests.office.secretariat import Secretariat, Visitor, secretariat
 from tests.office.session.importing.lists import LIST, PROGRAMME, Preview
-from tests.office.test_in_browser import LOOKS, look_at, signed_in
 from tests.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

@@ -5,7 +5,7 @@ from contextlib import AsyncExitStack
 import pytest
 
 from tests.days import day_ahead
-from tests.office.letters.test_importing import DENOUNCER
+from tests.office.letters.importing_helpers import DENOUNCER
 from tests.office.petitions.importing.files import as_xlsx
 from tests.office.setup.journey import open_device, set_up
 

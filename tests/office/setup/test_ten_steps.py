@@ -7,7 +7,7 @@ import pytest
 
 from hub.meeting.agenda.progress import THE_PROGRAMME
 from hub.meeting.people import Role
-from tests.office.roster.test_people import LIST
+from tests.office.roster.people_helpers import LIST
 from tests.office.setup.journey import (
     CLERK,
     PASSWORD,

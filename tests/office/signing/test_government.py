@@ -33,38 +33,15 @@ from tests.office.signing.government import (
     size_of,
     with_revision,
 )
-from tests.office.signing.test_verification import add_field, add_note, paint_over, updated
+from tests.office.signing.government_helpers import findings, first_page, listing, replace_text
+from tests.office.signing.verification_helpers import add_field, add_note, paint_over, updated
 
-
-def listing(folder, *names):
-    for name in names:
-        (folder / name).write_bytes(certificate(name).dump())
-    return Settings(signing_roots_at=str(folder))
-
-
-@pytest.fixture(scope="module")
-def findings(tmp_path_factory):
-    settings = listing(tmp_path_factory.mktemp("roots"), "root", "issuer")
-
-    def check(pdf):
-        report = check_pdf(pdf, settings)
-        return [report.verdict, *(one.since for one in report.signatures)]
-
-    return check
+__all__ = ["findings"]
 
 
 @pytest.fixture(scope="module")
 def certified():
     return sign(paper(), "Signature1", certify=True)
-
-
-def first_page(pdf):
-    return pdf.root["/Pages"]["/Kids"][0]
-
-
-def replace_text(update):
-    contents = first_page(update).raw_get("/Contents")
-    update.objects[0, contents.idnum] = generic.StreamObject(stream_data=b"BT (80 percent) Tj ET")
 
 
 def replace_font(update):

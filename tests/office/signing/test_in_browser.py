@@ -1,35 +1,18 @@
 """The secretary signs for a test, the chair with a USB token, and the clerk issues on a phone."""
 
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import pytest
 
-from hub.auth.service import Door
 from hub.meeting.kinds import Mark
-from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import plan
+from tests.office.signing.in_browser_helpers import enter, look_at
+from tests.office.signing.outside_helpers import signed_by
 from tests.office.signing.papers import CHAIR, SECRETARY, submitted, unsigned
 from tests.office.signing.softhsm import PIN, plugged_in
-from tests.office.signing.test_outside import signed_by
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
-PICTURES = Path("artefacts/signing")
-
-
-def look_at(page, name: str) -> None:
-    page.wait_for_load_state()
-    assert not faults(page)
-    pictured_now(page, PICTURES / f"{name}.png")
-
-
-def enter(page, office, person: str) -> None:
-    cookies = office.hub.cookies(person, Door.DESK) | {"nt-language": "vi"}
-    page.context.add_cookies(
-        [{"name": n, "value": v, "url": office.hub.url} for n, v in cookies.items()]
-    )
-    page.goto("/office")
 
 
 def sign_with_token(page, token) -> None:

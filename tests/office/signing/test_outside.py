@@ -28,20 +28,14 @@ from tests.office.registers.desk import OUT, attach, do, pdf_of, read
 from tests.office.signing import government
 from tests.office.signing.authority import PASSWORD, Authority
 from tests.office.signing.bureau import CHAIR, ISSUE, SECRETARY, SIGN, Bureau, with_file
+from tests.office.signing.outside_helpers import signed_by
 from tests.office.signing.papers import COUNCIL, by_council, by_person, unsigned
 from tests.office.signing.plugin import assert_valid, plugin_of
-from tests.office.signing.test_plugin import with_content
+from tests.office.signing.plugin_helpers import with_content
 from tests.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 on_sqlite = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
-
-
-def signed_by(authority, pdf: bytes, *names: str) -> bytes:
-    """Sign in a new field for each name, as most programs do."""
-    for name in names:
-        pdf = plugin_of(authority, name).add_signature(pdf, name, "SIGNED")
-    return pdf
 
 
 def upload(bureau, paper: int, pdf: bytes, **fields: str) -> str:

@@ -6,7 +6,6 @@ from io import BytesIO
 
 import pytest
 from msgspec.structs import replace
-from pyhanko.pdf_utils.generic import StreamObject
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.sign.fields import MDPPerm
 
@@ -24,6 +23,7 @@ from tests.office.signing import government
 from tests.office.signing.bureau import CHAIR, ISSUE, SECRETARY, SIGN
 from tests.office.signing.papers import by_person, unsigned
 from tests.office.signing.plugin import Attempt, assert_valid, plugin_of, sign_digests
+from tests.office.signing.plugin_helpers import with_content
 from tests.scanner import MARK, VIRUS, imitation, use_scanner
 
 on_sqlite = pytest.mark.parametrize("office_url", [""])
@@ -44,12 +44,6 @@ def chair(authority):
 @pytest.fixture
 def seal(authority):
     return plugin_of(authority, "seal")
-
-
-def with_content(pdf: bytes) -> bytes:
-    update = IncrementalPdfFileWriter(BytesIO(pdf))
-    update.add_stream_to_page(0, update.add_object(StreamObject(stream_data=b"0 0 500 500 re f")))
-    return government.written(update)
 
 
 def with_catalogue(pdf: bytes, key: str, value: str) -> bytes:

@@ -10,10 +10,10 @@ from sqlalchemy import select
 from office.kit.connections.tables import connection_status
 from tests.office.signing.authority import Authority
 from tests.office.signing.bureau import CHAIR, ISSUE, SECRETARY, SIGN, Bureau
+from tests.office.signing.in_browser_helpers import look_at
 from tests.office.signing.papers import unsigned
 from tests.office.signing.plugin import assert_valid, plugin_of
-from tests.office.signing.test_in_browser import look_at
-from tests.office.signing.test_plugin import with_content
+from tests.office.signing.plugin_helpers import with_content
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.parametrize("office_url", [""])]

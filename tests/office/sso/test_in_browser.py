@@ -11,10 +11,10 @@ from office.kit.connections import ServiceError
 from office.sso.slice import check_provider
 from tests.browsing import ROOT
 from tests.hub.auth.hall import ADMIN, PASSWORD
+from tests.office.in_browser_helpers import look_at
+from tests.office.kit.register.in_browser_helpers import page, press
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.kit.register.test_in_browser import page, press
 from tests.office.sso.hubs import connect
-from tests.office.test_in_browser import look_at
 
 __all__ = ["page"]
 pytestmark = [pytest.mark.slow, on_sqlite]

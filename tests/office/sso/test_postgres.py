@@ -4,7 +4,7 @@ import pytest
 
 from db.engine import live_engine
 from tests.office.backoffice import BackOffice
-from tests.office.sso.test_sign_in import hub, provider, test_link_sign_in_with_the_code_and_unlink
+from tests.office.sso.helpers import hub, provider, test_link_sign_in_with_the_code_and_unlink
 from tests.servers import ON_POSTGRES
 
 __all__ = ["hub", "provider", "test_link_sign_in_with_the_code_and_unlink"]

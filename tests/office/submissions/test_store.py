@@ -12,7 +12,7 @@ from office.submissions import store
 from office.submissions.files import read_sealed
 from office.submissions.mail import OUTBOX, tell_sender
 from office.submissions.tables import submission_files, submission_mails
-from tests.office.kit.notices.test_mail import ADDRESS, smtp
+from tests.office.kit.notices.helpers import ADDRESS, smtp
 from tests.office.submissions.jobs import run_jobs
 from tests.portal.receipts.notes import send_note
 from tests.portal.sending import PDF, look_up, receipt_code

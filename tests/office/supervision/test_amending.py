@@ -7,10 +7,10 @@ from hub.errors import UserError
 from office.kit.tables.cells import format_value
 from office.supervision.tables import bodies, supervisions
 from office.tasks.tables import tasks
+from tests.office.paperwork.corrections_helpers import begin
 from tests.office.paperwork.in_word import answer, edited, questions, upload
 from tests.office.paperwork.issuing import issue_paper, last_edition, submit_paper
-from tests.office.paperwork.test_corrections import begin
-from tests.office.supervision.test_pages import (  # noqa: F401
+from tests.office.supervision.helpers import (
     CONCLUDED,
     CONCLUSION,
     NOTICE,
@@ -20,7 +20,6 @@ from tests.office.supervision.test_pages import (  # noqa: F401
     plan,
     said,
     send,
-    shop,
 )
 from tests.office.tasks.workshop import DAY
 

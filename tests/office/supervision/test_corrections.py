@@ -13,10 +13,10 @@ from office.tasks import store
 from office.tasks.tables import extensions, tasks
 from office.units.addresses import remember_address
 from tests.hub.auth.hall import SON
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import (
+from tests.office.supervision.helpers import (
     HEAD,
     NOTICE,
     ONE,
@@ -30,8 +30,8 @@ from tests.office.supervision.test_pages import (
     send,
 )
 from tests.office.supervision.visits.travelling import plan as plan_visit
-from tests.office.tasks.doing.test_links import deliver, link_in
-from tests.office.tasks.test_missed_deadlines import figures
+from tests.office.tasks.doing.helpers import deliver, link_in
+from tests.office.tasks.missed_deadlines_helpers import figures
 from tests.office.tasks.workshop import DAY, Workshop
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from office.deadlines.calculator import Deadlines
 from office.supervision.tables import Supervision
 from office.supervision.time_limits import notice_due
-from tests.office.supervision.test_pages import (
+from tests.office.supervision.helpers import (
     CONCLUDED,
     CONCLUSION,
     NOTICE,

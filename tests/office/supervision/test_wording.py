@@ -5,9 +5,9 @@ import pytest
 from office.kit.tables.cells import format_value
 from office.supervision.tables import members
 from tests.hub.auth.hall import SON
+from tests.office.paperwork.corrections_helpers import begin, printed
 from tests.office.paperwork.issuing import issue_paper, submit_paper
-from tests.office.paperwork.test_corrections import begin, printed
-from tests.office.supervision.test_pages import (
+from tests.office.supervision.helpers import (
     NOTICE,
     ONE,
     PLAN,

@@ -8,7 +8,7 @@ from office.deadlines.days_off import day_off_note
 from office.deadlines.tables import days
 from office.kit.derived_columns import empty_text_values
 from office.tasks import extensions
-from tests.office.tasks.giving.test_giving import edit, instruct
+from tests.office.tasks.giving.helpers import edit, instruct
 
 TET, NOTE = date(2050, 1, 25), "25/01/2050 rơi vào ngày nghỉ (Mùng ba Tết"
 

@@ -13,7 +13,7 @@ from office.tasks.importing.forms import STATUSES
 from office.tasks.tables import helpers, tasks
 from tests.hub.auth.hall import CLERK
 from tests.office.petitions.importing.files import as_csv, as_xlsx
-from tests.office.tasks.reminders.test_reminders import live
+from tests.office.tasks.reminders.helpers import live
 
 IMPORT = "/office/tasks/import"
 SOURCE = "Thông báo 12/TB-HĐND ngày 03/08/2026"

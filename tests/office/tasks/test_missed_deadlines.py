@@ -4,17 +4,13 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth import service
-from office.centre.figures import Figures as Centre
-from office.centre.periods import Period as Month
-from office.centre.rules import Count, Work
 from office.kit.rights.tables import unit
 from office.tasks import extensions as task_extensions
 from office.tasks import operations, store
-from office.tasks.kpi.figures import Figures as Sheet
-from office.tasks.kpi.rules import Period
 from office.tasks.mergers import on_unit_merged
 from office.tasks.tables import extensions, reports
-from tests.office.tasks.detail.test_decisions import ONE, fill
+from tests.office.tasks.detail.helpers import ONE, fill
+from tests.office.tasks.missed_deadlines_helpers import figures
 from tests.office.tasks.workshop import DAY
 
 pytestmark = pytest.mark.slow
@@ -26,18 +22,6 @@ def _within_one_month(shop):
     if shop.today.day == 1:
         shop.house.now += service.DAY
         shop.today += DAY
-
-
-def figures(shop, body):
-    """Return a body's tasks on time and due, on which the centre and the sheet must agree."""
-    due = shop.today - DAY
-    with shop.house.office.connect() as connection:
-        counts = Centre(connection, shop.today).by_body(Work.TASKS, Month.around(due))
-        lines = Sheet(connection, Period(due.year), shop.today, "vi").lines("tasks")
-    count = counts.get(body.body, Count())
-    on_sheet = {line.label: (line.part, line.whole) for line in lines}.get(body.body, (0, 0))
-    assert (count.on_time, count.due) == on_sheet
-    return on_sheet
 
 
 @pytest.mark.parametrize("step", ["withdraw", "reassign"])

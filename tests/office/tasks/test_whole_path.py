@@ -12,8 +12,8 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from hub.clock import localtime
 from office.kit.tables.cells import format_value
+from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]

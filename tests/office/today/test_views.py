@@ -14,7 +14,7 @@ from hub.meeting.state.meeting import Session, Sitting
 from tests.hub.meeting.sentences import plan
 from tests.office.feedback.street import Street
 from tests.office.secretariat import ONE, Secretariat, Visitor
-from tests.office.session.paper.test_sheet_counts import chosen
+from tests.office.session.paper.sheet_counts_helpers import chosen
 
 
 def gold(visitor: Visitor) -> str:

@@ -23,10 +23,10 @@ from tests.hub.auth.hall import ADMIN, HA, SON
 from tests.hub.web.guests import where
 from tests.office.backoffice import BackOffice
 from tests.office.secretariat import Secretariat, Visitor
+from tests.office.units.helpers import on_sqlite
 from tests.pace import PATIENCE
 
 UNITS = "/office/units"
-on_sqlite = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
 
 
 def send(visitor: Visitor, path: str, **fields: str) -> int:

@@ -6,7 +6,7 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.sitting.session import OpenSitting
 from tests.office.delegate_messages.council import TOPIC, submit
 from tests.office.delegate_messages.phone import PHONE, check, look_up
-from tests.office.voter_questions.test_views import OWN, QUEUE, opened
+from tests.office.voter_questions.helpers import OWN, QUEUE, opened
 
 
 @pytest.mark.slow

@@ -17,15 +17,8 @@ from office.voter_questions.tables import texts
 from tests.office.delegate_messages.council import HOLDER, TOPIC, page, submit
 from tests.office.privacy.confirming import tick_on
 from tests.office.secretariat import read_pdf
+from tests.office.voter_questions.helpers import OWN, QUEUE, opened
 from tests.portal.sending import send_form
-
-QUEUE = "/office/sessions/1/voter-questions"
-OWN = "/my/questions"
-
-
-def opened(council):
-    submit(council.start(HOLDER, TOPIC).clerk, QUEUE, act="open")
-    return council.clerk
 
 
 def test_a_question_reaches_the_chair_only_as_the_secretariat_words_it(council):

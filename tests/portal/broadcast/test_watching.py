@@ -21,7 +21,7 @@ from tests.media.devices import RATE, SAMPLES, Grey, Tone
 from tests.office.record.recordings.recorded import HERE
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import spoken
-from tests.portal.broadcast.test_whole import SECONDS, a_council, loopback
+from tests.portal.broadcast.helpers import SECONDS, a_council, loopback
 from tests.portal.live.published import publish
 
 __all__ = ["loopback", "model"]

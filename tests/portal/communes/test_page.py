@@ -10,8 +10,8 @@ from office.exchange.axis_list import REFRESH
 from office.exchange.ends.folder import DIRECTORY
 from office.kit.jobs import enqueue
 from tests.office.exchange.province import AN_HOA, PROVINCE, STRANGER, TAN_PHU
+from tests.office.in_browser_helpers import look_at
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.test_in_browser import look_at
 from tests.pace import PATIENCE_MS
 
 

@@ -1,7 +1,6 @@
 """A supervision on its resolution's life, in the ledger and on the portal."""
 
 import pytest
-from lxml.html import fromstring
 
 from office.publishing.outcomes.erasure import erase_lost
 from office.publishing.tables import editions
@@ -11,7 +10,7 @@ from office.supervision.rules import Kind
 from office.supervision.tables import supervisions
 from office.tasks.passages import Origin
 from tests.office.publishing.council import portal_on, soon
-from tests.office.supervision.test_pages import (
+from tests.office.supervision.helpers import (
     CONCLUDED,
     CONCLUSION,
     ONE,
@@ -22,6 +21,7 @@ from tests.office.supervision.test_pages import (
     send,
 )
 from tests.office.tasks.workshop import Workshop
+from tests.portal.conclusions.helpers import publish
 
 pytestmark = pytest.mark.slow
 EDITION = "/office/publishing/editions/conclusions/1"
@@ -41,11 +41,6 @@ def shop(backoffice) -> Workshop:
     origin = Origin(source="conclusion", subject="conclusion:1", source_title="Kết luận")
     shop.give("Mua đủ thuốc", origin=origin)
     return shop
-
-
-def publish(clerk, path: str) -> None:
-    inputs = fromstring(clerk.open(path).text).xpath("//input[@form='publish']")
-    assert clerk.fill_in(path, **{it.name: it.get("value") for it in inputs}).status_code == 303
 
 
 def test_a_supervision_shows_on_its_resolution_and_in_the_ledger(shop):

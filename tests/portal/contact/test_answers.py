@@ -1,8 +1,5 @@
 """By every way in, a petition's sender reads its text and answer, and can say "not done"."""
 
-from datetime import date
-from io import BytesIO
-
 import pytest
 
 from hub.clock import localtime
@@ -10,23 +7,20 @@ from office.citizen_inbox.reception import reception
 from office.delegate_messages import operations as messages
 from office.delegate_messages import queries
 from office.delegate_messages.rules import TRACK
-from office.kit.files.attachments import attach
-from office.kit.files.content import save_file
-from office.petitions import store as register
-from office.petitions.evaluation.operations import give_back, judge
+from office.petitions.evaluation.operations import give_back
 from office.petitions.likeness import lineage
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import petitions
 from office.publishing import editions
 from office.publishing.meetings.offers import draft_of
 from office.publishing.meetings.public import MEETINGS, Meeting
 from office.submissions import store
 from office.submissions.codes import code_of
 from office.submissions.tables import submissions
-from tests.office.citizen_inbox.test_views import KEY, close_ended
+from tests.office.citizen_inbox.views_helpers import KEY, close_ended
 from tests.office.petitions.likeness.said import raised
 from tests.office.registers.desk import fill
-from tests.portal.contact.citizen import PDF, SENDER, took
-from tests.portal.phone.land import from_camera
+from tests.portal.contact.citizen import SENDER, took
+from tests.portal.contact.helpers import accept_answer
 from tests.portal.sending import look_up, send_form
 
 pytestmark = pytest.mark.slow
@@ -52,24 +46,6 @@ def by_report(citizen, street) -> str:
     case, clerk = street.reported(key=KEY, said=TEXT), street.house.clerk
     clerk.follow(fill(clerk, f"/office/feedback/{case}/petition?skip="))
     return f"/feedback/{street.case(case).code}#k={KEY}"
-
-
-def accept_answer(street) -> list[str]:
-    """Return the digests of the answer's photo and PDF."""
-    house, today = street.house, street.today
-    files = [
-        save_file(house.office, house.doors.settings, BytesIO(content), house.now)
-        for content in (from_camera(400), PDF)
-    ]
-    blank = dict.fromkeys(("owner", "claim", "claim_reason", "verdict"), "")
-    said = {"body": "Sở Xây dựng", "notation": "5/SXD", "text": "Đã có vốn.", "day": today}
-    with street.change() as tx:
-        register.amend(tx, 1, state="answered", body=said["body"], sent_on=today)
-        answer = tx.insert(answers, petition=1, state="sent", **said, **blank)
-        for file in files:
-            attach(tx, answers.name, answer, file, "tep")
-        judge(tx, 1, today, result="planned", result_due=date(2027, 6, 30), remark="")
-    return files
 
 
 @pytest.mark.parametrize("send", [by_petition, by_message, by_report])

@@ -24,6 +24,7 @@ from office.publishing.tables import annulled_votes
 from office.submissions.tables import submissions
 from tests.office.consultations.consulting import Consulting
 from tests.office.publishing.published import published, sat
+from tests.portal.drafts.helpers import act
 from tests.portal.outcomes import read
 from tests.portal.sending import look_up, receipt_code, send_form
 
@@ -32,12 +33,6 @@ from tests.portal.sending import look_up, receipt_code, send_form
 def office_url():
     """SQLite only; the main path runs on both databases in `test_main_path.py`."""
     return ""
-
-
-def act(who, it, view: str, ids, **fields):
-    who.open(f"{it.office_path}?view={view}")
-    action = f"{it.office_path}?view={view}&page=1"
-    return who.fill_in(action, chosen=list(map(str, ids)), **fields)
 
 
 def test_comments_are_taken_until_the_last_second_of_the_last_day(public, street, it):

@@ -18,9 +18,9 @@ from office.record.life.tables import entered, links
 from tests.office.ledger import hall
 from tests.office.publishing.published import published
 from tests.portal import outcomes
+from tests.portal.opendata.helpers import publish
 from tests.portal.opendata.judges import assert_readable
-from tests.portal.opendata.test_files import publish
-from tests.portal.resolutions.test_resolutions import KEY, issue
+from tests.portal.resolutions.resolutions_helpers import KEY, issue
 
 
 def entries(public, path: str) -> list:

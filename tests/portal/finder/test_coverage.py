@@ -15,7 +15,7 @@ from office.publishing.sessions.public import SESSIONS, Session
 from office.publishing.sessions.shapes import Minutes
 from office.publishing.weeks.public import WEEKS, Line, Week
 from tests.office.publishing.published import published
-from tests.portal.finder.test_search import hits
+from tests.portal.finder.helpers import hits
 
 
 @pytest.mark.both_databases

@@ -10,7 +10,7 @@ from office.feedback.tables import cases
 from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows
 from portal.finder.index import MOST_OF_A_PART
-from tests.portal.finder.test_search import hits
+from tests.portal.finder.helpers import hits
 
 
 @pytest.mark.both_databases

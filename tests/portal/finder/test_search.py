@@ -1,7 +1,6 @@
 """The search finds what is public, from its hour until it is withdrawn."""
 
 from datetime import date
-from urllib.parse import urlencode
 
 import pytest
 from lxml import html
@@ -13,11 +12,7 @@ from portal.council.entry import Entry
 from portal.finder.index import _in_term, _terms_begun
 from portal.resolutions.search import other_numbers
 from tests.office.publishing.published import published
-
-
-def hits(citizen, **query: object) -> list[str]:
-    answer = citizen.open(f"/search?{urlencode(query)}").raise_for_status()
-    return html.fromstring(answer.text).xpath("//ol[@class='rs']/li/a/@href")
+from tests.portal.finder.helpers import hits
 
 
 @pytest.mark.both_databases

@@ -6,9 +6,9 @@ from nghitruong.demo.office.feedback_pictures import picture
 from office.feedback import additions, answers, dispatch
 from office.feedback.personal_data import erase_reporter
 from office.feedback.tables import photos, reporters
-from tests.office.feedback.screening.test_screening import PATH, act, press
+from tests.office.feedback.screening.screening_helpers import PATH, act, press
 from tests.office.forms import filled
-from tests.portal.following.test_views import KEY, every_public_byte, own, send_twice
+from tests.portal.following.helpers import KEY, every_public_byte, own, send_twice
 
 TO_DO = "có lời bổ sung"
 

@@ -7,7 +7,7 @@ from office.feedback.intake import CITIZEN, new_case
 from office.feedback.positions import public_near
 from office.feedback.tables import cases
 from office.kit.changes import change
-from tests.office.feedback.screening.test_screening import PATH, act, press
+from tests.office.feedback.screening.screening_helpers import PATH, act, press
 from tests.office.petitions.likeness.said import DAY
 from tests.office.privacy.confirming import tick_on
 

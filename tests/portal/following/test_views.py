@@ -17,38 +17,14 @@ from office.feedback.rules import Mark, Reason, with_check_digit
 from office.feedback.tables import photos, steps
 from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import forms_of
+from tests.portal.following.helpers import AROUND, KEY, every_public_byte, own, send_twice, url_of
 
-KEY = "k" * 32
-AROUND = "lat=16.41&lon=107.3"
 PASSED = [b"YYvillage", b"YYtitle", "Sở Y tế".encode(), "Đã vá".encode()]
 PRIVATE = {
     "said": "ZZsaid",
     "landmark": "ZZlandmark",
     "contact": Contact(name="ZZname", phone="0912345678", email="ZZ@example.test"),
 }
-
-
-def url_of(street, case: int) -> str:
-    return f"/feedback/{street.case(case).code}"
-
-
-def own(public, case: int, key: str = KEY):
-    """Open the reporter's page, as the script does."""
-    guest, url = public.guest(), url_of(public.street, case)
-    guest.open(url)
-    guest.send(url, key=key)
-    return guest, url
-
-
-def every_public_byte(public, case: int) -> bytes:
-    guest, url = public.guest(), url_of(public.street, case)
-    pages = [url, f"{url}/join", f"/feedback/preview/{case}", f"/feedback/look-up?code={url}"]
-    pages += [f"/feedback/nearby?{AROUND}", f"/feedback/nearby.json?{AROUND}"]
-    pages += [f"{url}/photo/{id}{it}" for id in (1, 2, 3) for it in ("", "/99999999-abc")]
-    answers = [guest.open(it) for it in pages]
-    answers += [guest.browser.post(url, data={"key": "1x" + "a" * 20, "act": "doubt"})]
-    assert all(it.status_code < 500 for it in answers)
-    return b"".join(str(it.headers).encode() + it.content for it in answers)
 
 
 def planted_in_public(public, case: int) -> list[bytes]:
@@ -101,13 +77,6 @@ def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, stree
     street.do(dispatch.reject, case, Reason.DENUNCIATION, "ZZwhere")
     assert shown() == []
     assert "Lý do: Tố cáo ZZwhere" in own(public, case)[0].text()
-
-
-def send_twice(guest, url: str, status: int = 200, files=None, **fields: str) -> None:
-    for _ in range(2):
-        answer = guest.browser.post(url, data={"key": KEY} | fields, files=files)
-        assert answer.status_code == status
-    guest.page = answer.text
 
 
 def test_a_new_report_says_when_it_is_read_until_that_time_has_passed(public, street):

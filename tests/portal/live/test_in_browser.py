@@ -1,18 +1,14 @@
 """A reader follows, pauses, loses the line and finds a full house."""
 
 import pytest
-from playwright.sync_api import expect
 
 from hub.meeting.sitting.closed import DecidePrivacy
 from tests.browsing import faults
 from tests.pace import PATIENCE_MS
-from tests.portal.live.test_streams import following
+from tests.portal.live.in_browser_helpers import says
+from tests.portal.live.streams_helpers import following
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
-
-
-def says(page, words: str) -> None:
-    expect(page.locator("main")).to_contain_text(words, timeout=PATIENCE_MS)
 
 
 def test_the_page_updates_in_place_pauses_and_comes_back(chamber, public, chromium):

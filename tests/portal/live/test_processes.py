@@ -17,16 +17,16 @@ from nghitruong.app.saved_bulletin import read_saved_bulletin
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.hub.auth.hall import THE_HUB
+from tests.hub.captions_helpers import SPEAKING
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.test_captions import SPEAKING
 from tests.machine import needs
 from tests.nghitruong.cli.running import gone
 from tests.pace import PATIENCE, PATIENCE_MS
+from tests.portal.helpers import LONG_ALONE, is_free, portal_of, served
+from tests.portal.live.in_browser_helpers import says
 from tests.portal.live.published import publish
-from tests.portal.live.test_in_browser import says
-from tests.portal.live.test_streams import following
-from tests.portal.test_process import LONG_ALONE, is_free, portal_of, served
+from tests.portal.live.streams_helpers import following
 from tests.ports import free_port
 from tests.servers import wait_until
 

@@ -1,8 +1,6 @@
 """Open pages get what has changed, and no reader holds up another."""
 
 import asyncio
-import json
-from contextlib import contextmanager
 from time import monotonic
 
 import pytest
@@ -12,17 +10,8 @@ from hub.errors import UserError
 from portal.kit.bulletins import BulletinStore
 from portal.kit.streams import Streams
 from tests.pace import PATIENCE
+from tests.portal.live.streams_helpers import following
 from tests.servers import wait_until
-
-
-@contextmanager
-def following(client, url: str = "/live/page.json"):
-    """Give the events, or None if there is no room."""
-    with client.stream(
-        "GET", url, headers={"accept": "text/event-stream"}, timeout=PATIENCE
-    ) as answer:
-        events = (json.loads(it.removeprefix("data:")) for it in answer.iter_lines() if it)
-        yield None if answer.status_code == 503 else events
 
 
 @pytest.mark.both_databases

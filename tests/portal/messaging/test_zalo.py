@@ -6,7 +6,7 @@ from office.feedback import answers, dispatch, store
 from office.feedback.messages.erasure import erase_contacts
 from office.feedback.rules import Reason
 from office.kit.zalo.tables import consents
-from tests.office.feedback.messages.test_messages import run
+from tests.office.feedback.messages.helpers import run
 from tests.office.kit.zalo.conftest import zalo
 
 __all__ = ["zalo"]

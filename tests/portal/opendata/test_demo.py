@@ -3,8 +3,8 @@
 import httpx
 import pytest
 
+from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE
 from tests.portal.opendata import judges
 from tests.servers import wait_until

@@ -14,15 +14,10 @@ from office.publishing.sessions.public import SESSIONS, Candidate
 from portal.opendata.cache import AN_HOUR
 from tests.office.publishing.published import ASKED, PLANTED, published
 from tests.portal.opendata import judges
+from tests.portal.opendata.helpers import publish
 from tests.portal.opendata.judges import assert_readable, harvest, rows
 
 MESSY = '=1+1, "<b>" & \x0b -->\n\nhết'
-
-
-def publish(public, kind: str, key: str, content: object) -> None:
-    draft = editions.EditionDraft(title="x", day=public.street.today, content=content)
-    with public.street.change() as tx:
-        editions.publish(tx, kind, key, draft)
 
 
 def messy(session):

@@ -14,7 +14,7 @@ from office.feedback.rules import Mark
 from office.feedback.tables import cases, photos
 from office.kit.files.content import read_stored_file
 from tests.office.feedback.street import SCHOOL
-from tests.office.kit.test_images import phone_photo
+from tests.office.kit.helpers import phone_photo
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.phone.land import RED, from_camera, rows, settled
 

@@ -4,9 +4,10 @@ import pytest
 
 from hub.meeting.questioning.promises import RewordPromise
 from office.publishing.tables import editions
-from tests.office.supervision.test_pages import said, send
+from office.record.life.rules import LIFE
+from tests.office.supervision.helpers import said, send
 from tests.office.tasks.review import sources
-from tests.office.tasks.review.test_review import LIFE, publish_resolutions
+from tests.office.tasks.review.helpers import publish_resolutions
 from tests.portal.outcomes import publish, read, sweep
 
 pytestmark = pytest.mark.slow

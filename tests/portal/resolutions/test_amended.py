@@ -14,7 +14,7 @@ from office.record.life.tables import entered, links
 from office.record.resolutions.tables import texts
 from office.record.resolutions.text.pieces import parse_blocks
 from tests.portal.outcomes import publish, read, sweep
-from tests.portal.resolutions.test_resolutions import DAY, KEY, PAGE, issue
+from tests.portal.resolutions.resolutions_helpers import DAY, KEY, PAGE, issue
 
 FORM, OTHER = "/office/publishing/wordings", "07-2025-nq-hdnd"
 ORDER = "Điều 1. Thay cụm từ “mùa lũ” bằng cụm từ “<b>Tết” tại khoản 1 Điều 2."

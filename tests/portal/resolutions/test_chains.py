@@ -9,7 +9,7 @@ from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.record.life.tables import links
 from tests.office.publishing.plants.library import import_act
 from tests.portal.outcomes import publish, read
-from tests.portal.resolutions.test_statuses import CITED, KEY, PAGE, ask, change, text_at
+from tests.portal.resolutions.statuses_helpers import CITED, KEY, PAGE, ask, change, text_at
 
 pytestmark = pytest.mark.slow
 

@@ -11,15 +11,16 @@ from lxml import etree, html
 from msgspec.structs import replace
 
 from office.official.document import Official
+from office.official.files import read_draft
 from office.publishing import editions
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.record.archive.akoma import NAMESPACE
 from office.record.resolutions.text.extraction import annexes_in, extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
 from portal.opendata.texts import act
-from tests.office.record.resolutions.test_details import pdf_blocks, read_draft
+from tests.office.record.resolutions.details_helpers import pdf_blocks
 from tests.portal.opendata.judges import akoma_schema
-from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
+from tests.portal.resolutions.resolutions_helpers import KEY, PAGE, issue
 
 TEXT = """Căn cứ Luật Giáo dục;
 QUYẾT NGHỊ:

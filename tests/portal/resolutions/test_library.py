@@ -19,7 +19,7 @@ from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.record.life.tables import entered, links
 from tests.office.library.act_import.samples import choose
 from tests.office.publishing.plants.library import import_act
-from tests.portal.finder.test_search import hits
+from tests.portal.finder.helpers import hits
 from tests.portal.outcomes import publish, read
 
 pytestmark = pytest.mark.slow

@@ -1,37 +1,19 @@
 """A resolution from its publication to its annulment."""
 
-import io
-from datetime import date
 from unittest.mock import ANY, Mock
 
 import pytest
 
-from office.kit.files.content import save_file
 from office.outgoing.operations import annul
-from office.outgoing.tables import outgoing
 from office.publishing.resolutions import drafts
 from office.publishing.resolutions.public import resolutions
 from office.publishing.tables import editions
 from office.record.life.tables import entered, links
-from office.record.resolutions.store import store_text
 from tests.office.kit.files.sending import PDF
-from tests.office.ledger import hall
 from tests.portal.outcomes import give, publish, read
+from tests.portal.resolutions.resolutions_helpers import DAY, KEY, PAGE, issue
 
 pytestmark = pytest.mark.slow
-
-DAY, KEY = date(2025, 7, 15), "01-nq-hdnd-2025"
-PAGE = f"/resolutions/{KEY}"
-
-
-def issue(street, item: str, title: str, **more) -> int:
-    house = street.house
-    made = hall.issue(house.office, item, effective=DAY, normative=False, **more)
-    pdf = save_file(house.office, house.doors.settings, io.BytesIO(PDF), house.now)
-    with street.change() as tx:
-        tx.update(outgoing, made, notation=f"{made:02}/NQ-HĐND", day=DAY, pdf=pdf)
-        store_text(tx.connection, made, title=title)
-    return made
 
 
 @pytest.mark.both_databases

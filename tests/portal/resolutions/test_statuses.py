@@ -1,21 +1,23 @@
 """Amended and repealed clauses, in search results and where their links lead."""
 
 import pytest
-from lxml import html
-from sqlalchemy import select
 
-from office.library.listing import list_passages
-from office.library.review import confirm_relations
 from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.life.tables import links
 from tests.office.publishing.plants.library import import_act
-from tests.portal.finder.test_search import hits
+from tests.portal.finder.helpers import hits
 from tests.portal.outcomes import publish, read
+from tests.portal.resolutions.statuses_helpers import (
+    AMENDING,
+    CITED,
+    KEY,
+    PAGE,
+    ask,
+    change,
+    text_at,
+)
 
 pytestmark = pytest.mark.slow
 
-KEY, AMENDING = "01-2024-nq-hdnd-n1", "77-2024-nq-hdnd-n2"
-PAGE, CITED = f"/resolutions/{KEY}", "Nghị quyết số 01/2024/NQ-HĐND"
 QUESTION = "nghe nhan ca hue duoc ho tro bao nhieu"
 REPEALED = "Đã bị bãi bỏ"
 # The long line puts the end of its clause into another passage.
@@ -32,12 +34,6 @@ Cấp khăn vấn.
 Điều 4. Giao Sở Tài chính thực hiện."""
 
 
-def change(street, number, order):
-    with street.change() as tx:
-        import_act(tx, number, "Về một số quy định", f"Điều 1. {order}")
-        confirm_relations(tx, tx.connection.scalars(select(links.c.id)).all())
-
-
 @pytest.fixture(autouse=True)
 def acts(public, street):
     with street.change() as tx:
@@ -46,14 +42,6 @@ def acts(public, street):
     change(street, 77, f"Sửa đổi khoản 1 Điều 1 của {CITED} như sau:\n{wording}")
     change(street, 78, f"Bãi bỏ Điều 2 và khoản 2 Điều 3 của {CITED}.")
     publish(public, RESOLUTIONS, KEY)
-
-
-def ask(street, question):
-    return list_passages(street.house.office, street.house.doors.settings, question)
-
-
-def text_at(visitor, path, id):
-    return html.fromstring(visitor.open(path).text).get_element_by_id(id).text_content()
 
 
 def test_a_result_has_the_status_of_the_clause_that_it_quotes(public, street):

@@ -24,7 +24,7 @@ from tests.office.documents.redaction.files import (
 )
 from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import give, publish, read, sweep
-from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
+from tests.portal.resolutions.resolutions_helpers import KEY, PAGE, issue
 
 FORM = f"/office/publishing/editions/resolutions/{KEY}/evidence"
 PDF = build("")

@@ -9,8 +9,8 @@ import pytest
 
 from nghitruong.demo.office.speech_sound import FOLDER, file_for
 from scripts.demo_voice import speeches
+from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

@@ -11,7 +11,7 @@ from hub.meeting.kinds import VoteKind
 from hub.meeting.votes.descriptions import Description
 from office.publishing.sessions.serializers import SessionSerializer
 from office.publishing.tables import annulled_votes
-from tests.hub.record.test_election_export import played
+from tests.hub.record.election_export_helpers import played
 from tests.office.record.accounts import account_of_rows
 from tests.office.record.archive.sessions import RESOLUTION
 

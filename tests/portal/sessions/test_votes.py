@@ -8,7 +8,7 @@ from office.publishing.sessions.public import CHOICES, Candidate
 from office.publishing.sessions.serializers import SessionSerializer
 from office.record.account import Part
 from tests.hub.golden.journals import FOLDER
-from tests.office.record.test_drafting import golden_account
+from tests.office.record.drafting_helpers import golden_account
 
 pytestmark = pytest.mark.slow
 

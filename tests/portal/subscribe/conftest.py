@@ -18,7 +18,7 @@ from office.news.public import NEWS, Article
 from office.publishing import editions
 from office.subscriptions import jobs
 from tests.hub.auth.hall import CLERK
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.kit.zalo.conftest import zalo
 from tests.portal.sending import send_form
 

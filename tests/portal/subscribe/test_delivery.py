@@ -12,7 +12,7 @@ from office.kit.zalo.tables import consents
 from office.subscriptions import delivery, jobs, mail, rules, store
 from office.subscriptions.planning import plan_digests
 from office.subscriptions.tables import digests, subscribers, subscriptions
-from tests.office.kit.notices.test_mail import ADDRESS
+from tests.office.kit.notices.helpers import ADDRESS
 from tests.portal.outcomes import read
 from tests.ports import free_port
 

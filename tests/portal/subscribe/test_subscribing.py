@@ -8,7 +8,7 @@ from hub.errors import UserError
 from office.subscriptions import rules
 from office.subscriptions.tables import digests, subscribers, subscriptions
 from portal.kit.requests import PortalRequest
-from tests.office.kit.notices.test_mail import ADDRESS
+from tests.office.kit.notices.helpers import ADDRESS
 from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import read
 from tests.portal.sending import send_form

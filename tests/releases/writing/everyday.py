@@ -33,10 +33,10 @@ from office.rewording.jobs import REVIEW
 from office.submissions.tables import submissions
 from office.tasks.tables import tasks
 from tests.office.admin.audit.reading import LOG
-from tests.office.letters import test_importing as letter_files
+from tests.office.letters import importing_helpers as letter_files
 from tests.office.petitions.importing.files import as_xlsx
 from tests.office.publishing.council import portal_on
-from tests.office.tasks import test_importing as task_files
+from tests.office.tasks import importing_helpers as task_files
 from tests.releases.serving import CLERK, served
 from tests.releases.writing.briefs import edit_brief
 from tests.releases.writing.sessions import add_sessions

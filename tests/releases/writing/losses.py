@@ -4,9 +4,9 @@ import shutil
 
 from hub.meeting.kinds import Form
 from hub.meeting.votes.losses import AcceptLoss
+from tests.hub.lost_votes_helpers import EARLY, LATE, Sitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.hub.test_lost_votes import EARLY, LATE, Sitting
 from tests.hub.verifiable.council import PRESENT
 
 

@@ -21,8 +21,8 @@ from hub.meeting.votes.vote_results import VoteAnnulled
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote, VotePrepared
 from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.votes.test_dependencies import annul, blocked_by
-from tests.hub.meeting.votes.test_effective_results import FEES, ON_FEES, WHY, Council
+from tests.hub.meeting.votes.dependencies_helpers import annul, blocked_by
+from tests.hub.meeting.votes.effective_results_helpers import FEES, ON_FEES, WHY, Council
 from tests.hub.meeting.voting import without_subjects
 
 VICE = "Phó Chủ tịch HĐND tỉnh"

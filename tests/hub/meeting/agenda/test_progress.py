@@ -28,7 +28,7 @@ from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.hub.meeting.agenda.test_guidance import Guided
+from tests.hub.meeting.agenda.guidance_helpers import Guided
 from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import PRESENT_80, PROCEDURE

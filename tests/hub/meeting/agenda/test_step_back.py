@@ -20,7 +20,7 @@ from tests.hub.golden.questioning import Written
 from tests.hub.meeting.pieces import opened
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85, plan
 from tests.hub.meeting.voting import PRESENT_80, Voting
-from tests.hub.record.test_question_export import proven
+from tests.hub.record.question_export_helpers import proven
 
 STEPS = (
     StartItem(item="3"),

@@ -2,26 +2,14 @@
 
 from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.base import HALL
-from hub.meeting.kinds import AttendanceKind, StepKind
+from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.rooms import HandOverPresiding
-from hub.meeting.state.election_state import Post
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.hub.meeting.electing import CHIEF, Electing
+from tests.hub.meeting.agenda.succession_helpers import elected, handovers
+from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR
-
-POST = Post(id="ct", name="Chủ tịch Hội đồng nhân dân tỉnh", delegates_only=True)
-
-
-def elected(person: str, post: Post = POST) -> Electing:
-    hall = Electing().planned(post).named("ct", person, person=person).listed()
-    return hall.round("ct").result(y=60)
-
-
-def handovers(hall: Electing) -> list[object]:
-    steps = next_steps(hall.meeting, HALL)
-    return [step.command for step in steps if step.kind is StepKind.HAND_OVER]
 
 
 def test_an_outgoing_chair_without_a_vote_hands_over_in_one_command() -> None:

@@ -16,7 +16,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.viewers import ViewerKind
-from tests.hub.meeting.media.test_gates import REMOTE, without_operator
+from tests.hub.meeting.media.gates_helpers import REMOTE, without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
 
 A82, A83 = Party(person="A82"), Party(person="A83")

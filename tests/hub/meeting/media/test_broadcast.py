@@ -7,7 +7,7 @@ from hub.meeting.base import HALL
 from hub.meeting.media.broadcast import filmed, items_in_hand, public_stretch
 from hub.meeting.people import Party
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.hub.meeting.media.test_gates import CLOSE, FEED, REOPEN, apart
+from tests.hub.meeting.media.gates_helpers import CLOSE, FEED, REOPEN, apart
 from tests.hub.meeting.sentences import CHAIR, items
 from tests.office.publishing.published import Planted
 

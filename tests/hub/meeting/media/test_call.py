@@ -24,35 +24,15 @@ from hub.meeting.media.gates import Track, gates, listening, lobby_gates
 from hub.meeting.media.recording import Recorded, recorded
 from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
-from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.closed import DecidePrivacy
-from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.speaking.speakers import AskToSpeak
-from hub.meeting.state.host_state import Host
 from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.viewers import ViewerKind
 from hub.screens import Screen
-from tests.hub.meeting.sentences import CHAIR, Sitting85, plan
+from tests.hub.meeting.media.call_helpers import ADMIT, GUEST, MEMBER, call
+from tests.hub.meeting.sentences import CHAIR, Sitting85
 
-GUEST = "guest-1"
-MEMBER = "A10"
-ADMIT = AnswerGuest(guest=GUEST, admit=True)
 REFUSE = AnswerGuest(guest=GUEST, admit=False)
-OPENING = (
-    (CHAIR, OpenSitting(sitting="B1")),
-    (CHAIR, JoinCall()),
-    (MEMBER, JoinCall()),
-    (HUB_ACTOR, AskToJoin(guest=GUEST, name=" Lê\u202e \n Hà ")),
-)
-
-
-def online(**settings: bool) -> Plan:
-    host = Host(online=True, instant=True, organizer=CHAIR)
-    return plan(host=host, settings=replace(Settings(record_sittings=False), **settings))
-
-
-def call(**settings: bool) -> Sitting85:
-    return Sitting85(online(**settings)).given(*OPENING)
 
 
 def passing(world: Sitting85, track: Track = Track.VOICE) -> set[str]:

@@ -13,10 +13,9 @@ from hub.meeting.media.gates import Gate, Track, audible, gates, listening, visi
 from hub.meeting.people import Party, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn
-from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.roll import party_of, whereabouts
 from hub.meeting.sitting.rooms import AddRoom
-from hub.meeting.sitting.session import OpenSitting, Plan
+from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import (
@@ -30,24 +29,16 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
 from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.discussions import ORDER, discussion, speech
+from tests.hub.meeting.media.gates_helpers import (
+    CLOSE,
+    FEED,
+    REMOTE,
+    REOPEN,
+    apart,
+    without_operator,
+)
 from tests.hub.meeting.pieces import opened
-from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85, people, plan
-
-FEED, REMOTE = Party(room=HALL), Party(room="remote1")
-CLOSE = DecidePrivacy(sitting="B1", closed=True, reason="công tác nhân sự")
-REOPEN = DecidePrivacy(sitting="B1", closed=False, reason="hết nội dung họp kín")
-
-
-def without_operator(**changes: object) -> Plan:
-    """Return a session whose remote delegates sit each before a device of their own."""
-    return plan(people=tuple(one for one in people() if one.id != "R1"), **changes)
-
-
-def apart(**changes: object) -> Sitting85:
-    """Return an open sitting of it; A82 and A83 have come online and were let in."""
-    sitting = Sitting85(without_operator(**changes)).given((CHAIR, OpenSitting(sitting="B1")))
-    sitting.given((SECRETARY, Admit(people=("A82", "A83"), places=("remote1",))))
-    return sitting.given(("A82", CheckIn(sitting="B1")), ("A83", CheckIn(sitting="B1")))
+from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85, plan
 
 
 def voices(sitting: Sitting85, room: str = HALL) -> set[str]:

@@ -18,7 +18,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.discussions import discussion
-from tests.hub.meeting.media.test_gates import FEED, REMOTE, apart
+from tests.hub.meeting.media.gates_helpers import FEED, REMOTE, apart
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
 
 A82 = Party(person="A82")

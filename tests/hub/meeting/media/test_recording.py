@@ -7,7 +7,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from tests.hub.meeting.discussions import speech
-from tests.hub.meeting.media.test_gates import CLOSE, FEED, REOPEN, apart, without_operator
+from tests.hub.meeting.media.gates_helpers import CLOSE, FEED, REOPEN, apart, without_operator
 from tests.hub.meeting.sentences import CHAIR, Sitting85
 
 PRESIDED = Recorded("B1", (Party(person=CHAIR), FEED))

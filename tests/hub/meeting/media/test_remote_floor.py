@@ -13,7 +13,7 @@ from hub.meeting.state.question_state import QuestionStage
 from tests.hub.meeting import askings
 from tests.hub.meeting.discussions import MINUTE, request, room, speech, touched
 from tests.hub.meeting.sentences import CHAIR, START, Sitting85
-from tests.hub.meeting.speaking.test_floor_return import speaking
+from tests.hub.meeting.speaking.helpers import speaking
 
 
 def pause(sitting: Sitting85, ago: int) -> AutoPauseClock:

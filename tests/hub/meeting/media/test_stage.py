@@ -12,7 +12,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from tests.hub.meeting.askings import FARMING, answering, asks, called, ends, questioning
 from tests.hub.meeting.discussions import discussion, room, speech
-from tests.hub.meeting.media.test_gates import CLOSE, apart
+from tests.hub.meeting.media.gates_helpers import CLOSE, apart
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
 
 

@@ -11,14 +11,12 @@ from hub.meeting.personnel.elections import PlanElection
 from hub.meeting.personnel.sheet_ballots import DropSheet, paper_of_sheet
 from hub.meeting.personnel.sheet_counts import EnterSheets
 from hub.meeting.personnel.sheets import SheetStyle
-from hub.meeting.state.election_state import Post
 from hub.socket import MAX_FRAME_BYTES
 from tests.db.secret_vote import KEYS, NUMBER, new_record
 from tests.hub.meeting.electing import Electing
+from tests.hub.meeting.personnel.helpers import COURT, NAMES
 from tests.hub.meeting.sentences import CLERK
 
-COURT = Post(id="court", name="Hội thẩm Tòa án nhân dân khu vực 1", seats=500)
-NAMES = [f"Trần Thị Ngọc Bích {number}" for number in range(1, 502)]
 UNMARKED, LAST_STRUCK = "-" * 500, "-" * 499 + "x"
 
 

@@ -38,7 +38,7 @@ from tests.hub.meeting.askings import (
     stage,
 )
 from tests.hub.meeting.discussions import DEBATE, MINUTE, ORDER, queue, request, room, speech
-from tests.hub.meeting.questioning.test_questions import without_mandate
+from tests.hub.meeting.questioning.helpers import without_mandate
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
 
 

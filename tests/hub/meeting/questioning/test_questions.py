@@ -19,7 +19,6 @@ from hub.meeting.questioning.questions import (
     WithdrawQuestion,
 )
 from hub.meeting.rules.day_count import day_of
-from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.question_state import QuestionStage
@@ -34,17 +33,10 @@ from tests.hub.meeting.askings import (
     questioning,
     stage,
 )
-from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
+from tests.hub.meeting.questioning.helpers import FORM, without_mandate
+from tests.hub.meeting.sentences import CHAIR, CLERK
 
-FORM = AskInWriting(to=FARMING, topic="Kè sông", text=" Bao giờ xong? ")
 ON_PAPER = EnterQuestion(person="A5", to=FARMING, topic="Kè sông", text="Bao giờ xong?")
-
-
-def without_mandate(sitting: Sitting85, who: str) -> Sitting85:
-    """Let somebody's mandate end."""
-    was = sitting.meeting.people[who]
-    now = replace(was, mandate=False)
-    return sitting.given(("admin", ChangePerson(was=was, person=now, reason="Thôi nhiệm vụ")))
 
 
 def test_a_delegate_hands_in_a_form_before_the_session() -> None:

@@ -33,7 +33,7 @@ from tests.hub.meeting.askings import (
     stage,
 )
 from tests.hub.meeting.discussions import queue
-from tests.hub.meeting.questioning.test_questions import FORM
+from tests.hub.meeting.questioning.helpers import FORM
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
 
 DAY = 24 * 3600

@@ -12,7 +12,7 @@ from hub.meeting.votes.chair_ballot import CastChairBallot
 from hub.meeting.votes.vote_start import OpenVote
 from tests.hub.meeting.hosted import body, hosted, meet
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.meeting.sitting.test_hosted import prepare
+from tests.hub.meeting.sitting.hosted_helpers import prepare
 
 
 def test_every_name_is_a_command_of_the_chair() -> None:

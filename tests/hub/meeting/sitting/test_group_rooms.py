@@ -30,7 +30,7 @@ from hub.meeting.state.meeting import Room
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.pieces import HALL_ROOM, REMOTE_ROOM
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85, plan
-from tests.hub.meeting.sitting.test_discussion import ONE, TWO, Groups
+from tests.hub.meeting.sitting.discussion_helpers import ONE, TWO, Groups
 
 ASIDE = AddRoom(id="to3", name="Tổ 3", kind="group")
 

@@ -27,20 +27,15 @@ from hub.meeting.state.host_state import MeetingPurpose, NoteKind, Threshold
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
-from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from hub.meeting.votes.vote_start import OpenVote
 from hub.record.proof import verify_journal
 from office.record.archive.record import JournalWithBoxes, write_record
 from office.record.archive.verify import read_journal
 from tests.hub.meeting.hosted import body, hosted, meet
 from tests.hub.meeting.sentences import CHAIR, CLERK, START, Sitting85, plan
+from tests.hub.meeting.sitting.hosted_helpers import prepare
 
 CONCLUDE = WriteNote(item="1", kind=NoteKind.CONCLUSION, text="Thống nhất")
-
-
-def prepare(room: Sitting85) -> str:
-    vote = room.meeting.next_id
-    room.ask(CHAIR, PrepareVote(title="Mức phí", item="1"))
-    return vote
 
 
 def passes(room: Sitting85, in_favour: int, others: dict[str, Choice] | None = None) -> bool:

@@ -10,7 +10,7 @@ from hub.meeting.sitting.clock_checks import slow_by
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.hours import ConfirmHour
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.sitting.test_hours import DAY, HOUR, MINUTE, YEAR, Hall, opened
+from tests.hub.meeting.sitting.hours_helpers import DAY, HOUR, MINUTE, YEAR, Hall, opened
 
 
 def recorded(hall: Hall) -> int:

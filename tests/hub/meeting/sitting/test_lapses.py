@@ -9,8 +9,8 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
+from tests.hub.meeting.sitting.schedule_helpers import NOW, day, stored
 from tests.hub.meeting.sitting.stored import HELD, session_on
-from tests.hub.meeting.sitting.test_schedule import NOW, day, stored
 
 CLERKS = frozenset({Role.CLERK})
 LEADS = {Role.PRESIDING, Role.PRESIDIUM}

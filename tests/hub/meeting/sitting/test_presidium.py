@@ -21,7 +21,7 @@ from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.hub.meeting.agenda.test_succession import elected, handovers
+from tests.hub.meeting.agenda.succession_helpers import elected, handovers
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 
 VICE = Post(id="ct", name="Phó Chủ tịch HĐND tỉnh", delegates_only=True)

@@ -6,7 +6,6 @@ from itertools import permutations
 import pytest
 from msgspec.structs import replace
 
-from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person, Role
@@ -20,21 +19,9 @@ from hub.meeting.sitting.session_changes import (
     SetConvener,
 )
 from hub.meeting.state.meeting import Sitting
-from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, START, Sitting85
+from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
+from tests.hub.meeting.sitting.schedule_helpers import NOW, day, stored
 from tests.hub.meeting.sitting.stored import HELD, committee_on, session_on, with_roles, without
-
-NOW = localtime(START).replace(hour=12, minute=0)
-
-
-def day(ahead: int) -> str:
-    return (NOW + timedelta(days=ahead)).date().isoformat()
-
-
-def stored(planned, *script) -> Outline:
-    world = Sitting85(planned)
-    for who, command in script:
-        world.ask(who, command)
-    return outline_of(world.meeting)
 
 
 def schedule(*outlines: Outline, days_later: int = 0) -> Schedule:

@@ -6,7 +6,7 @@ from hub.meeting import views
 from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import RequestStage
 from hub.meeting.sitting.closed import DecidePrivacy
-from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.floor_return import PostponeSpeech, YieldFloor
 from hub.meeting.speaking.speakers import WithdrawRequest
 from hub.meeting.speaking.undo import Undo
@@ -27,19 +27,11 @@ from tests.hub.meeting.discussions import (
     touched,
 )
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
-
-
-def call(sitting: Sitting85, who: str) -> Sitting85:
-    return sitting.given((CHAIR, GiveFloor(request=request(sitting, who).id)))
+from tests.hub.meeting.speaking.helpers import call, speaking
 
 
 def postpone(sitting: Sitting85) -> Sitting85:
     return sitting.when(speech(sitting).person, PostponeSpeech(speech=speech(sitting).id))
-
-
-def speaking() -> Sitting85:
-    """A82 has spoken one minute of seven; two wait."""
-    return call(discussion("A82", "A6", "A7"), "A82").after(60)
 
 
 def test_only_the_speaker_yields_and_the_turn_counts() -> None:

@@ -13,7 +13,7 @@ from hub.meeting.views import ViewContext, part_json
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_results import AnnulVote
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.votes.test_amendments import Draft
+from tests.hub.meeting.votes.amendments_helpers import Draft
 from tests.hub.meeting.voting import AGAINST, PRESENT_80
 
 

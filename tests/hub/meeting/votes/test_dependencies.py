@@ -2,7 +2,6 @@
 
 import pytest
 
-from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.insertion import InsertItem
@@ -15,23 +14,12 @@ from hub.meeting.state.vote_state import A_MOTION, Subject
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.procedure_views import proceedings_part
-from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
-from tests.hub.meeting.votes.test_effective_results import FEES, ON_FEES, WHY, Council
+from tests.hub.meeting.votes.dependencies_helpers import annul, blocked_by
+from tests.hub.meeting.votes.effective_results_helpers import FEES, ON_FEES, WHY, Council
 from tests.hub.meeting.voting import PROCEDURE
-
-
-def annul(vote):
-    return AnnulVote(vote=vote, reason=WHY)
-
-
-def blocked_by(hall, title, *commands):
-    for command in commands:
-        with pytest.raises(UserError, match="later_vote_depends") as refusal:
-            hall.do(command)
-        assert refusal.value.values == {"title": title}
 
 
 class Election(Council):

@@ -7,7 +7,7 @@ from hub.meeting.kinds import SeriesKind, SubjectKind
 from hub.meeting.state.procedure_state import Draft, Series
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.descriptions import Candidacy, describe
-from tests.hub.record.test_election_export import played
+from tests.hub.record.election_export_helpers import played
 
 RESOLUTION = "Thông qua dự thảo Nghị quyết về bảng giá đất"
 

@@ -9,8 +9,8 @@ from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.past_ballots import own_past
 from hub.meeting.votes.vote_end import ContinueVote, MarkInterrupted
 from tests.hub.meeting.electing import CHIEF, DEPUTY, Electing
+from tests.hub.meeting.helpers import OPEN, SHUT
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.meeting.test_outside import OPEN, SHUT
 from tests.hub.meeting.voting import AGAINST, PRESENT_80, Voting
 
 

@@ -5,42 +5,19 @@ import pytest
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.own_shapes import OwnPart
 from hub.meeting.own_views import own_part
-from hub.meeting.sitting.attendance import CheckIn, CheckInCard, RecordAttendance
-from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.sitting.attendance import CheckIn, RecordAttendance
 from hub.meeting.sitting.roll import whereabouts
 from hub.meeting.state.vote_state import Counted, Tally
 from hub.meeting.viewers import DESK, ViewerKind
-from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.desk_counts import EnterFigures
-from hub.meeting.votes.hands import ConfirmCount, CountEntered, EnterHands
+from hub.meeting.votes.hands import CountEntered, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_views import vote_part
 from hub.meeting.votes.vote_visibility import sight
-from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
-from tests.hub.meeting.votes.test_room_hands import PLACE, report
+from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
+from tests.hub.meeting.votes.remote_hands_helpers import confirmation, hall, hand, voting
+from tests.hub.meeting.votes.room_hands_helpers import PLACE, report
 from tests.hub.meeting.voting import Voting
-
-
-def voting(form: Form = Form.HANDS) -> Voting:
-    """Return an open vote of 58 in the hall, three in a room, and A5 and A6 at home."""
-    here = Voting().here(DELEGATES[:60])
-    for who in ("A81", "A82", "A83"):
-        here.given(("R1", CheckInCard(sitting="B1", person=who, room=PLACE)))
-    here.given(*((CLERK, AttendFromHome(person=who)) for who in ("A5", "A6", "A70")))
-    return here.opened(form)
-
-
-def hand(world: Voting, choice: Choice = Choice.AGAINST, replaces: int = 0) -> CastBallot:
-    return CastBallot(vote=world.vote_id, choice=choice, replaces=replaces)
-
-
-def hall(world: Voting, count: int = 58) -> EnterHands:
-    return EnterHands(vote=world.vote_id, in_favour=count, against=0, abstain=0, hall_only=True)
-
-
-def confirmation(world: Voting) -> ConfirmCount:
-    assert world.vote.entry
-    return ConfirmCount(vote=world.vote_id, entry=world.vote.entry.id)
 
 
 def own(world: Voting, person: str) -> OwnPart:

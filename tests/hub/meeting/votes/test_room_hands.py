@@ -10,14 +10,13 @@ from hub.meeting.sitting.attendance import CheckInCard
 from hub.meeting.state.vote_state import Counted
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.hands import ConfirmCount
-from hub.meeting.votes.room_hands import HandsReported, ReportHands
+from hub.meeting.votes.room_hands import HandsReported
 from hub.meeting.votes.vote_shapes import RoomHandsShape
 from hub.meeting.votes.vote_views import vote_part
 from hub.meeting.votes.vote_visibility import sight
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
+from tests.hub.meeting.votes.room_hands_helpers import PLACE, report
 from tests.hub.meeting.voting import Voting
-
-PLACE = "remote1"
 
 
 def voting() -> Voting:
@@ -26,10 +25,6 @@ def voting() -> Voting:
     for who in ("A81", "A82", "A83"):
         here.given(("R1", CheckInCard(sitting="B1", person=who, room=PLACE)))
     return here.opened(Form.HANDS)
-
-
-def report(vote: str, in_favour: int = 2, against: int = 1, abstain: int = 0) -> ReportHands:
-    return ReportHands(vote=vote, in_favour=in_favour, against=against, abstain=abstain)
 
 
 def test_a_room_reports_its_hands_and_the_desk_sees_them() -> None:

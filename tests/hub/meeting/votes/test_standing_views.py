@@ -18,7 +18,7 @@ from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_shapes import StandingShape
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from tests.hub.meeting.sentences import CLERK
-from tests.hub.meeting.votes.test_effective_results import ON_FEES, WHY, Council
+from tests.hub.meeting.votes.effective_results_helpers import ON_FEES, WHY, Council
 from tests.hub.meeting.voting import AGAINST, FOR
 
 

@@ -18,7 +18,7 @@ from hub.meeting.votes.effective_results import replaced_by_title
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.votes.test_effective_results import FEES, ON_FEES, WHY, Council
+from tests.hub.meeting.votes.effective_results_helpers import FEES, ON_FEES, WHY, Council
 from tests.hub.meeting.voting import PROCEDURE, without_subjects
 
 CONFIRMING = "Nghị quyết xác nhận kết quả bầu Ủy viên"

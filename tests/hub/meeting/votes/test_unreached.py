@@ -20,9 +20,9 @@ from tests.hub.meeting.electing import DEPUTY, Electing
 from tests.hub.meeting.hosted import body, hosted, meet
 from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
-from tests.hub.meeting.sitting.test_hosted import prepare
-from tests.hub.meeting.votes.test_remote_hands import confirmation, hall, hand, voting
-from tests.hub.meeting.votes.test_room_hands import report
+from tests.hub.meeting.sitting.hosted_helpers import prepare
+from tests.hub.meeting.votes.remote_hands_helpers import confirmation, hall, hand, voting
+from tests.hub.meeting.votes.room_hands_helpers import report
 from tests.hub.meeting.voting import FOR, PRESENT_80, Voting
 
 

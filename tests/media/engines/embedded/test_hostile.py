@@ -22,7 +22,7 @@ from media.transport.udp import STUN_BURST
 from media.transport.webrtc import MAX_RTCP_SSRCS
 from tests.media.devices import MEETING, Device, Grey, Tone, World, until
 from tests.media.packets import packet
-from tests.media.transport.test_stun import binding_request
+from tests.media.transport.stun_helpers import binding_request
 from tests.pace import PATIENCE
 
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

@@ -21,7 +21,7 @@ from media.transport import rtcp, srtp
 from media.transport.dtls import DtlsTransport
 from media.transport.srtp import OUT, SrtpSession
 from media.transport.webrtc import WebRtcTransport
-from tests.media.control.test_process import A1, A82
+from tests.media.control.helpers import A1, A82
 from tests.media.devices import HALL, MEETING, until
 from tests.media.keys import a_pair
 from tests.media.light import Light

@@ -1,23 +1,9 @@
 """A publisher reports to its device, whatever the device has sent or left unsent."""
 
-from types import SimpleNamespace
-
 from aiortc.rtp import RtcpPacket
 
-from media.engines.embedded.publisher import Publisher
-from media.transport import rtcp, sdp
-from tests.media.transport.test_sdp import BROWSER, TRACKS
-
-VOICE, VIDEO, RESENT = 1001, 2001, 2002  # as `BROWSER` declares them
-
-
-def unencrypted_publisher() -> Publisher:
-    publisher = Publisher(SimpleNamespace(), "person/A1", print, lambda: 1e9)
-    publisher.transport.srtp = SimpleNamespace(
-        unprotect=bytes, unprotect_rtcp=bytes, protect_rtcp=bytes
-    )
-    publisher.declare(sdp.parse(BROWSER), TRACKS)
-    return publisher
+from media.transport import rtcp
+from tests.media.engines.embedded.helpers import VIDEO, unencrypted_publisher
 
 
 def test_a_sender_report_of_yesterday_is_answered_with_the_longest_delay() -> None:

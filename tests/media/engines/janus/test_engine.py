@@ -20,7 +20,7 @@ from media.engines.interface import (
     SubscribeRequest,
 )
 from tests.machine import needs
-from tests.media.control.test_process import A1, A82, OPEN, Hub, a_process, started
+from tests.media.control.helpers import A1, A82, OPEN, Hub, a_process, started
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 from tests.media.servers import Server, a_janus, reachable
 from tests.pace import PATIENCE

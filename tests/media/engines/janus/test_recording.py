@@ -6,9 +6,9 @@ import pytest
 
 from tests.machine import needs
 from tests.media import recorded
-from tests.media.control.test_process import Hub
+from tests.media.control.helpers import Hub
 from tests.media.devices import MEETING
-from tests.media.recording.test_process import one_life
+from tests.media.recording.helpers import one_life
 from tests.media.servers import reachable
 
 # a busy machine takes its time to connect devices

@@ -13,33 +13,14 @@ from db.engine import write
 from hub.auth.service import Door
 from office.admin.audit import forwarding, syslog
 from office.admin.audit.entries import FieldChange, LogEntry, Position
-from office.admin.audit.queries import LogFilter, read_log
 from office.admin.health.checks import check_connections
 from office.admin.health.installation import Installation
 from office.kit.connections import ServiceError
-from office.kit.jobs.queue import run_now
-from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN, CLERK, HA
 from tests.office.admin.audit.collector import silent_collector
+from tests.office.admin.audit.helpers import forward, logged_ids, state
 from tests.office.letters.counter import permit
 from tests.pace import PATIENCE
-
-
-def forward(house) -> str:
-    """Run the job, and return the state afterwards."""
-    with write(house.office) as connection:
-        run_now(connection, forwarding.FORWARD)
-    assert Worker(house.office, house.doors.settings, [forwarding.FORWARD]).run_due() == 1
-    return state(house)
-
-
-def state(house) -> str:
-    auth = house.doors
-    return forwarding.forwarding_state(auth.engine, house.office, auth.settings, house.now)
-
-
-def logged_ids(house) -> list[str]:
-    return sorted(it.place.id for it in read_log(house.doors.engine, house.office, LogFilter()))
 
 
 def received_ids(collector, house) -> list[str]:

@@ -21,10 +21,10 @@ from office.tasks.doing.tables import links
 from tests.hub.auth.hall import HA, THE_HUB
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.meeting.sentences import CHAIR
+from tests.office.admin.audit.helpers import forward, logged_ids
 from tests.office.admin.audit.reading import LOG, exported
-from tests.office.admin.audit.test_forwarding import forward, logged_ids
 from tests.office.letters.counter import WHY, permit, receive
-from tests.office.letters.test_identity import LOOK, NAMING, tells
+from tests.office.letters.identity_helpers import LOOK, NAMING, tells
 from tests.office.registers.desk import fill
 
 

@@ -12,7 +12,7 @@ from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
 from office.admin.backups.views import SHEET_PATH
 from tests.hub.forked import ForkedHub
 from tests.hub.served import ADMIN, a_hub
-from tests.nghitruong.cli.test_backup_histories import with_code
+from tests.nghitruong.cli.backup_histories_helpers import with_code
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.secretariat import Visitor
 

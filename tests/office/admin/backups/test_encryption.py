@@ -32,10 +32,10 @@ from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN, CLERK, HA, PASSWORD
 from tests.hub.web.guests import where
-from tests.nghitruong.cli.test_encrypted_backup import attach, damaged, files_in
+from tests.nghitruong.cli.encrypted_backup_helpers import attach, damaged, files_in
 from tests.nghitruong.cli.typed import asked, done
-from tests.office.admin.backups.test_move import house as house
-from tests.office.admin.health.test_health import result
+from tests.office.admin.backups.helpers import house as house
+from tests.office.admin.health.health_helpers import result
 
 pytestmark = pytest.mark.slow
 

@@ -17,9 +17,9 @@ from office.kit.files.tables import attachments
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN
-from tests.nghitruong.cli.test_backup_owner import back_up, install
-from tests.nghitruong.cli.test_encrypted_backup import attach
-from tests.office.admin.backups.test_move import house as house
+from tests.nghitruong.cli.backup_owner_helpers import back_up, install
+from tests.nghitruong.cli.encrypted_backup_helpers import attach
+from tests.office.admin.backups.helpers import house as house
 
 pytestmark = pytest.mark.slow
 

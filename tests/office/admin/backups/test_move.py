@@ -10,21 +10,14 @@ from office.admin.backups import extras, views
 from office.admin.backups.jobs import MOVE
 from office.admin.backups.portable import forget_old_place
 from office.admin.backups.status import BACKUPS_PATH
-from office.kit.database.engine import open_office
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN
-from tests.office.backoffice import BackOffice
+from tests.office.admin.backups.helpers import house
+
+__all__ = ["house"]
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def house(tmp_path, bundled):
-    (tmp_path / "data").mkdir()
-    made = BackOffice(tmp_path / "data", open_office(tmp_path / "data"))
-    yield made
-    made.close()
 
 
 def test_the_button_writes_the_recordings_and_says_what_comes_next(house, tmp_path, monkeypatch):

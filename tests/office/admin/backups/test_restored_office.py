@@ -30,13 +30,13 @@ from office.voter_questions import operations as questions
 from tests.hub.auth.hall import CLERK, SON, THE_HUB
 from tests.office.admin.backups.restored import office_url, restores
 from tests.office.backoffice import BackOffice
-from tests.office.citizen_inbox import test_erased_everywhere as planted
-from tests.office.citizen_inbox.test_erased_everywhere import KINDS, tables_with
+from tests.office.citizen_inbox import erased_everywhere_helpers as planted
+from tests.office.citizen_inbox.erased_everywhere_helpers import KINDS, tables_with
 from tests.office.documents.papers import Papers
-from tests.office.lost_codes.test_views import reissue
-from tests.office.sender_data import test_requests as requests
+from tests.office.lost_codes.helpers import reissue
+from tests.office.sender_data import helpers as requests
 from tests.portal.conftest import public, street
-from tests.portal.contact.citizen import SENDER
+from tests.portal.contact.citizen import PDF, SENDER
 from tests.portal.contact.conftest import citizen, house
 
 __all__ = ["citizen", "house", "office_url", "public", "restores", "street"]
@@ -69,7 +69,7 @@ def test_an_erasure_is_repeated_in_every_table(citizen, public, house, restores,
 
 
 def test_without_the_keys_the_words_go_and_the_request_waits(citizen, house, restores):
-    citizen.send("petition", [("a.pdf", requests.PDF)], text="Đường hỏng", **SENDER)
+    citizen.send("petition", [("a.pdf", PDF)], text="Đường hỏng", **SENDER)
     backup = restores.back_up(house)
     assert stored_files(house)
     planted.grant(citizen, citizen.code)

@@ -21,7 +21,7 @@ from office.kit.files.content import read_stored_file, save_file
 from office.signing.keys.file import trial_key
 from tests.hub.forked import ForkedHub
 from tests.hub.served import ADMIN, a_hub, at
-from tests.nghitruong.cli.test_office_backup import opened, work
+from tests.nghitruong.cli.office_backup_helpers import opened, work
 from tests.office.secretariat import Visitor
 from tests.pace import PATIENCE
 from tests.servers import Disk, wait_until

@@ -3,7 +3,6 @@
 import shutil
 
 import pytest
-from msgspec import structs
 
 from hub.auth import recovery
 from hub.auth.audit import AuditAction
@@ -13,11 +12,10 @@ from hub.record import backups, disks
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
 from office.admin.backups.views import SHEET_PATH
 from office.admin.health import checks
-from office.admin.health.measures import CHECKS_USED, assess_level
-from office.admin.health.runner import check_site, installation_of
+from office.admin.health.runner import check_site
 from tests.hub.auth.hall import ADMIN
-from tests.nghitruong.cli.typed import asked, done
-from tests.office.admin.backups.test_move import house as house
+from tests.office.admin.backups.helpers import house as house
+from tests.office.admin.health.backup_evidence_helpers import command, row
 
 pytestmark = pytest.mark.slow
 HOUR = 3600
@@ -35,14 +33,6 @@ def usb(house, tmp_path, monkeypatch):
     return disk
 
 
-def row(house, name):
-    installation = installation_of(house.site, "en")
-    installation.settings = structs.replace(installation.settings, security_level="3")
-    measures = assess_level(installation, check_site(house.site, "en", CHECKS_USED)).measures
-    installation.close()
-    return next(measure for measure in measures if measure.name == name)
-
-
 def press(house, **form):
     admin = house.signed_in(ADMIN, Door.DESK)
     admin.open(BACKUPS_PATH)
@@ -54,11 +44,6 @@ def encrypt(house):
     admin = house.signed_in(ADMIN, Door.DESK)
     admin.open(BACKUPS_PATH)
     admin.send(SHEET_PATH, code=recovery.read_code(house.doors.settings.keys_dir))
-
-
-def command(house, folder, *options, **environment):
-    folder.mkdir(exist_ok=True)
-    done(asked("backup", "--data", house.doors.settings.data_dir, folder, *options, **environment))
 
 
 def test_stopping_the_disk_ends_automatic_backups_at_once(house, usb):

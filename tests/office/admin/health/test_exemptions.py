@@ -21,9 +21,9 @@ from office.admin.health.measures import assess_level
 from tests.hub.auth.hall import ADMIN, CLERK, THE_HUB
 from tests.hub.meeting import sentences
 from tests.hub.web.guests import where
+from tests.office.admin.health.measures_helpers import SOUND, backoffice
 from tests.office.admin.health.stored_sessions import configure, measures, serve_journals
-from tests.office.admin.health.test_measures import SOUND, backoffice
-from tests.office.admin.test_security_level import is_signed_in, sign_in
+from tests.office.admin.security_level_helpers import is_signed_in, sign_in
 
 __all__ = ["backoffice"]
 HOUR, DAY = 3600, 86_400

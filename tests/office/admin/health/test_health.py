@@ -11,7 +11,6 @@ from msgspec import structs
 from db.engine import write
 from hub.auth import certificates, recovery
 from hub.auth.backups import Backups, record_backup
-from hub.auth.key_history import register_key
 from hub.auth.service import Door
 from hub.catalogue import text
 from hub.clock import localtime
@@ -25,7 +24,6 @@ from office.admin.health.monitor import HealthMonitor
 from office.admin.health.runner import check_site, installation_of, run_checks
 from office.admin.health.tables import health_problem
 from office.documents.pipeline import parts
-from office.kit.database.engine import open_office
 from office.kit.files.maintenance import CHECK
 from office.kit.files.tables import files
 from office.kit.jobs import queue
@@ -33,36 +31,16 @@ from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
 from office.kit.registry import job_kinds
 from tests.hub.auth.hall import ADMIN, PEOPLE
-from tests.office.backoffice import BackOffice
+from tests.office.admin.health.health_helpers import configure, house, result
 from tests.office.kit.jobs.stored import enqueue_stored
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.pace import PATIENCE
 from tests.scanner import imitation
 
+__all__ = ["house"]
+
 pytestmark = pytest.mark.slow
 DAY = 86_400
-
-
-@pytest.fixture
-def house(tmp_path, bundled, monkeypatch):
-    monkeypatch.setattr(parts, "missing_parts", list)
-    made = BackOffice(tmp_path, open_office(tmp_path))
-    configure(made, media="off")
-    register_key(made.doors, made.now)
-    yield made
-    made.close()
-
-
-def configure(house, **values):
-    for name, value in values.items():
-        structs.force_setattr(house.site.auth.settings, name, value)
-
-
-def result(house, name):
-    (finding,) = check_site(house.site, "en", [name])[name]
-    assert finding.message("vi")
-    assert bool(finding.cure("vi")) == finding.is_bad
-    return f"{finding.status} {finding.code}"
 
 
 def poll(watcher, times=2):

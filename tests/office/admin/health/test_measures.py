@@ -15,32 +15,24 @@ from hub.auth.service import Door
 from hub.catalogue import text
 from hub.settings import Settings
 from office.admin.health import checks
-from office.admin.health.findings import PATH, SKIPPED, Finding, Status, ok, problem, warning
-from office.admin.health.measures import CHECKS_USED, REQUIREMENTS, assess_level
+from office.admin.health.findings import PATH, SKIPPED, Finding, Status, problem, warning
+from office.admin.health.measures import REQUIREMENTS, assess_level
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.health.runner import installation_of
 from office.kit.changes import change
 from office.kit.council.tables import looks
-from office.kit.database.engine import open_office
 from office.kit.stored_settings import store
 from office.publishing.look.public import Look
 from office.record.recordings.tables import periods
 from office.submissions.tables import erasure_requests
 from tests.hub.auth.hall import ADMIN
-from tests.office.backoffice import BackOffice
+from tests.office.admin.health.measures_helpers import SOUND, backoffice
+
+__all__ = ["backoffice"]
 
 DOSSIER = f"{PATH}/dossier"
 FORM = "/office/admin/settings/security"
 PERSONAL_DATA = {"data_protection", "data_requests", "retention"}
-SOUND = {name: [ok(f"{name}_ok")] for name in CHECKS_USED}
-
-
-@pytest.fixture
-def backoffice(tmp_path, bundled):
-    """On SQLite only, because the checks open the databases that the settings name."""
-    made = BackOffice(tmp_path, open_office(tmp_path))
-    yield made
-    made.close()
 
 
 def assess(house, report=SOUND, language="en", **values):

@@ -23,15 +23,15 @@ from office.publishing.look.public import Look
 from office.record.recordings.tables import periods
 from office.submissions.tables import erasure_requests
 from tests.hub.auth.hall import ADMIN, CLERK, THE_HUB
+from tests.office.admin.health.backup_evidence_helpers import command
+from tests.office.admin.health.measures_helpers import backoffice
 from tests.office.admin.health.stored_sessions import (
     configure,
     hold_sitting,
     measures,
     serve_journals,
 )
-from tests.office.admin.health.test_backup_evidence import command
-from tests.office.admin.health.test_measures import backoffice
-from tests.office.record.recordings.test_retention import record
+from tests.office.record.recordings.retention_helpers import record
 from tests.scanner import imitation
 
 __all__ = ["backoffice"]

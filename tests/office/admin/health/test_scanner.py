@@ -17,9 +17,9 @@ from office.kit.files import scanner_memory, viruses
 from office.kit.jobs import Retry
 from tests.hub.auth.hall import ADMIN
 from tests.nghitruong.cli.typed import asked, done
-from tests.office.admin.health.test_backup_evidence import row
-from tests.office.admin.health.test_health import house as house
-from tests.office.admin.health.test_health import result
+from tests.office.admin.health.backup_evidence_helpers import row
+from tests.office.admin.health.health_helpers import house as house
+from tests.office.admin.health.health_helpers import result
 from tests.scanner import MARK, imitation
 
 pytestmark = pytest.mark.slow

@@ -8,8 +8,8 @@ from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
 from office.ml_models import store
 from tests.browsing import faults
-from tests.office.admin.health.test_health import result
-from tests.office.admin.test_settings import STALE, administrator
+from tests.office.admin.health.health_helpers import result
+from tests.office.admin.settings_helpers import STALE, administrator
 from tests.office.kit.files.sending import patch, post
 from tests.office.ml_models.published import WEIGHTS, publishing
 from tests.pace import PATIENCE_MS

@@ -22,7 +22,7 @@ from office.outgoing.tables import outgoing
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import forms_of
 from tests.office.feedback.street import Street
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.secretariat import read_pdf
 
 PATH = "/office/centre/reports"

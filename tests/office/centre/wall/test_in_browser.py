@@ -4,22 +4,12 @@ import time
 
 import pytest
 
-from office.feedback.intake import new_case, new_code
-from office.feedback.store import today_of
-from office.feedback.tables import cases
-from tests.office.tasks.views.test_in_browser import elsewhere
-from tests.office.test_in_browser import context, signed_in
+from tests.office.centre.wall.helpers import report_urgent
+from tests.office.in_browser_helpers import context, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
-
-
-def report_urgent(office) -> None:
-    with elsewhere(office) as tx:
-        days = dict.fromkeys(("received_on", "moved_on", "first_due", "due"), today_of(tx))
-        own = {"kind": "road", "channel": "phone", "urgent": True, "received_at": tx.now}
-        tx.insert(cases, **new_case(new_code(tx.connection)) | days | own)
 
 
 def test_each_change_reaches_the_wall_within_seconds(context, office, pace):

@@ -8,7 +8,7 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from office.documents.tables import paper_items
-from tests.office.convening.test_views import opened, page
+from tests.office.convening.views_helpers import opened, page
 from tests.office.documents.papers import papers_in
 from tests.office.members.council import SECRET, SIX, council, words_of
 from tests.office.secretariat import ONE

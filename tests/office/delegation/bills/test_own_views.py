@@ -16,7 +16,7 @@ from office.kit.files.content import save_file
 from office.kit.rights.tables import post
 from office.letters.reception.tables import days as receptions
 from tests.hub.web.guests import HA, where
-from tests.office.delegation.test_workspace import THEIRS
+from tests.office.delegation.helpers import THEIRS
 
 BILL = "/my/bills/1"
 TODO = "Góp ý dự thảo Luật Đất đai"

@@ -6,7 +6,7 @@ import pytest
 
 from hub.auth.service import Door
 from tests.hub.web.guests import forms_of
-from tests.office.delegation.test_workspace import issue, words_of
+from tests.office.delegation.helpers import issue, words_of
 
 BILL = "/office/bills/1"
 REPORT = "/office/papers/bill/1"

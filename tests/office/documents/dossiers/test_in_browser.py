@@ -19,9 +19,9 @@ from tests.office.documents.dossiers.sittings import (
     work_off,
 )
 from tests.office.documents.papers import TEXT, Papers
-from tests.office.kit.register.test_in_browser import press
+from tests.office.in_browser_helpers import LOOKS, context, look_at, signed_in
+from tests.office.kit.register.in_browser_helpers import press
 from tests.office.secretariat import Secretariat
-from tests.office.test_in_browser import LOOKS, context, look_at, signed_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
 __all__ = ["context"]

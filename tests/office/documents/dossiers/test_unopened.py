@@ -22,7 +22,7 @@ from tests.hub.meeting.sentences import CLERK, DELEGATES
 from tests.hub.meeting.voting import PRESENT_80, Voting
 from tests.office.documents.dossiers.sittings import LIST, PAGE, programme, rows, work_off
 from tests.office.documents.papers import Papers
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.secretariat import Secretariat
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from hub.settings import Settings
-from tests.office.documents.fulltext.test_search import found
+from tests.office.documents.fulltext.helpers import found
 from tests.office.documents.papers import Papers
 
 

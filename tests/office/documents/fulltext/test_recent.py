@@ -8,7 +8,7 @@ from sqlalchemy import Engine
 from hub.settings import Settings
 from office.documents.fulltext import recent, search
 from office.documents.fulltext.recent import RecentPages, recent_pages
-from tests.office.documents.fulltext.test_search import found
+from tests.office.documents.fulltext.helpers import found
 from tests.office.documents.papers import Papers
 
 

@@ -11,7 +11,6 @@ from sqlalchemy import Engine, event
 
 from db.engine import write
 from hub.auth.service import Door
-from hub.meeting.people import Role
 from hub.meeting.sitting.closed_business import ClosedBusiness
 from hub.settings import Settings
 from nghitruong.__main__ import main
@@ -22,22 +21,15 @@ from office.documents.rules import Kind
 from office.documents.tables import documents, pages
 from office.kit.search.index import index
 from office.kit.search.rules import parse
+from tests.office.documents.fulltext.helpers import DELEGATE, found
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import Secretariat
 from tests.servers import ON_POSTGRES
-
-DELEGATE = Reader(person="A5", roles=frozenset({Role.DELEGATE}), session=1)
 
 
 @pytest.fixture
 def shelf(office_db: Engine, tmp_path: Path) -> Papers:
     return Papers(office_db, Settings(data_dir=tmp_path))
-
-
-def found(shelf: Papers, typed: str, reader: Reader = DELEGATE, **filters: object) -> list[tuple]:
-    with shelf.office.connect() as connection:
-        places = find(connection, parse(typed), readable(reader), Filters(**filters)).places
-        return [(one.version, one.page) for one in places]
 
 
 @pytest.mark.both_databases

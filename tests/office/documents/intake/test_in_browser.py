@@ -17,8 +17,9 @@ from tests.browsing import faults
 from tests.machine import needs
 from tests.office.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.documents.intake.files import FEES, INTAKE, ROAD, VAGUE, locked, pdf, until
+from tests.office.documents.intake.in_browser_helpers import drop
 from tests.office.documents.pipeline.samples import docx_of, docx_of_gigabytes, linking_to
-from tests.office.test_in_browser import look_at
+from tests.office.in_browser_helpers import look_at
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, ON_SQLITE, pytest.mark.timeout(400)]
@@ -40,14 +41,6 @@ def page(intake: Intake, chromium: Browser) -> Iterator[Page]:
         context.add_cookies([{"name": n, "value": v, "url": intake.origin} for n, v in cookies])
         (opened := context.new_page()).goto(INTAKE)
         yield opened
-
-
-def drop(page: Page, folder: Path) -> None:
-    """Drag a folder from the desktop onto the page."""
-    browser = page.context.new_cdp_session(page)
-    data = {"items": [], "files": [str(folder)], "dragOperationsMask": 1}
-    for step in ("dragEnter", "dragOver", "drop"):
-        browser.send("Input.dispatchDragEvent", {"type": step, "x": 700, "y": 400, "data": data})
 
 
 def hold_slow_uploads(page: Page) -> list:

@@ -7,6 +7,7 @@ import pytest
 from PIL import Image
 
 from office.documents.intake.mail.attachments import MAX_PARTS
+from tests.office.documents.intake.archives_helpers import PDF, unpacked
 from tests.office.documents.intake.files import zipped
 from tests.office.documents.intake.mails import (
     attached,
@@ -17,7 +18,6 @@ from tests.office.documents.intake.mails import (
     msg_storage,
     part,
 )
-from tests.office.documents.intake.test_archives import PDF, unpacked
 
 NAME = "Tờ trình.pdf"
 FORWARD = "Content-Type: message/rfc822"

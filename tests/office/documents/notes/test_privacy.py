@@ -16,7 +16,7 @@ from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.past import HELD
-from tests.nghitruong.cli.test_copy import nghitruong
+from tests.nghitruong.cli.copy_helpers import nghitruong
 from tests.office.documents.notes.device import QUESTION, Device
 from tests.office.documents.papers import Papers, papers_in
 from tests.office.secretariat import Secretariat

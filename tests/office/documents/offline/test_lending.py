@@ -11,6 +11,7 @@ from hub.auth.service import Door
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, council
+from tests.office.documents.offline.helpers import leased
 from tests.office.documents.papers import TEXT, Papers
 from tests.office.secretariat import Secretariat, Visitor
 
@@ -64,13 +65,6 @@ def signs_in(tablet: Visitor, office: Secretariat, person: str) -> None:
     tablet.open("/sign-in")
     tablet.send("/sign-in/number", number=str(office.account(person).number))
     assert tablet.send("/sign-in/pin", pin=pin).headers["location"] == "/tablet"
-
-
-def leased(tablet: Visitor) -> str:
-    answer = tablet.browser.get("/shelf/lease")
-    assert answer.json()["seconds"] == 72 * 3600
-    assert f"Max-Age={72 * 3600}" in answer.headers["set-cookie"]
-    return tablet.cookie("nt-copies") or ""
 
 
 @pytest.mark.slow

@@ -27,7 +27,7 @@ from tests.office.documents.pipeline.samples import (
     saved_as,
     share_found,
 )
-from tests.office.documents.rendering.test_word_stamps import IN_CAPITALS, OPEN, WATERMARKED
+from tests.office.documents.rendering.word_stamps_helpers import IN_CAPITALS, OPEN, WATERMARKED
 
 pytestmark = [
     pytest.mark.slow,

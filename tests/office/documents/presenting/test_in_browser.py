@@ -24,7 +24,7 @@ from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS
 from tests.menus import choose
 from tests.office.documents.papers import TEXT, Papers
-from tests.office.documents.presenting.test_presenting import UNDER_WAY
+from tests.office.documents.presenting.helpers import UNDER_WAY
 from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE_MS
 

@@ -12,28 +12,19 @@ import pytest
 
 from hub.app.pointer_relay import POINTER_SECONDS
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import AttendanceKind
-from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.presentations import ShowPage
-from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.kit.database.engine import open_office
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
-from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
+from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS, Hub, PatientScreen
 from tests.office.documents.papers import Papers
+from tests.office.documents.presenting.helpers import UNDER_WAY
 from tests.office.secretariat import Secretariat, Visitor
 from tests.servers import Postgres, RedisServer
-
-UNDER_WAY = (
-    (CLERK, RecordAttendance(sitting="B1", people=DELEGATES[:70], kind=AttendanceKind.PRESENT)),
-    (CHAIR, OpenSitting(sitting="B1")),
-    (CHAIR, StartItem(item="2")),
-)
 
 
 class Listener(PatientScreen):

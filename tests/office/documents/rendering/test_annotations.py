@@ -5,7 +5,7 @@ import io
 import pytest
 
 from office.documents.rendering.pdf import Pdf
-from tests.office.documents.rendering.test_pages import _is_inked, _picture, _texts
+from tests.office.documents.rendering.pages_helpers import _is_inked, _picture, _texts
 
 pytestmark = pytest.mark.usefixtures("bundled")
 

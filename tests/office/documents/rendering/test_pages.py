@@ -12,9 +12,7 @@ from office.documents.content import GRID
 from office.documents.rendering import ocr, pdf, photos
 from office.documents.rendering.__main__ import answer
 from office.documents.rendering.layout import Box, join_boxes, lines_of, paragraphs_of
-from office.documents.rendering.messages import RenderedPage
 from office.documents.rendering.tasks import Tasks
-from tests.machine import require
 from tests.office.documents.pipeline.samples import (
     PROSE,
     blank_pdf,
@@ -23,29 +21,7 @@ from tests.office.documents.pipeline.samples import (
     scan,
     share_found,
 )
-
-
-def _page(content: bytes, number: int = 1) -> RenderedPage:
-    require("tesseract")
-    tasks = Tasks(io.BytesIO(content), io.BytesIO())
-    tasks.open(True)
-    return tasks.page(number, True)
-
-
-def _texts(page: RenderedPage) -> list[str]:
-    return [" ".join(word.text for word in words) for words in page.paragraphs]
-
-
-def _picture(page: RenderedPage) -> Image.Image:
-    return Image.open(io.BytesIO(page.picture)).convert("L")
-
-
-def _is_inked(page: RenderedPage) -> bool:
-    """Say whether the picture has ink in each word's box."""
-    picture, across, down = _picture(page), page.width / GRID, page.height / GRID
-    words = [word for words in page.paragraphs for word in words]
-    boxes = [(x * across, y * down, (x + w) * across, (y + h) * down) for _, x, y, w, h in words]
-    return bool(boxes) and all(picture.crop(box).getextrema()[0] < 128 for box in boxes)
+from tests.office.documents.rendering.pages_helpers import _is_inked, _page, _picture, _texts
 
 
 def _typed(*placed: tuple[float, float, str]) -> bytes:

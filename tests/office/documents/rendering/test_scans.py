@@ -15,7 +15,7 @@ from tests.office.documents.pipeline.samples import (
     share_found,
     stamped,
 )
-from tests.office.documents.rendering.test_pages import _is_inked, _page, _texts
+from tests.office.documents.rendering.pages_helpers import _is_inked, _page, _texts
 
 pytestmark = pytest.mark.slow
 

@@ -6,21 +6,16 @@ import pypdfium2 as pdfium
 import pytest
 from PIL import Image
 
-from office.documents.rendering import ocr, photos
-from office.documents.rendering.layout import join_boxes
+from office.documents.rendering import photos
 from office.documents.rendering.objects import PageObjects
 from office.documents.rendering.pdf import Pdf
 from office.documents.rendering.text_layer import lines_on
 from office.documents.rendering.tiles import tile_scale, tiles_of
 from tests.machine import needs
 from tests.office.documents.pipeline.samples import blank_pdf, map_pdf, saved, stamped
+from tests.office.documents.rendering.tiles_helpers import text_on
 
 pytestmark = pytest.mark.slow
-
-
-def text_on(picture: bytes) -> str:
-    lines = ocr.read(Image.open(io.BytesIO(picture)), 150, ocr.BLOCK).lines
-    return " ".join(join_boxes(line).text for line in lines)
 
 
 def _scale(content):

@@ -16,9 +16,7 @@ from office.exchange.edxml.messages import (
     Organ,
     Purpose,
 )
-from office.exchange.edxml.reader import read
 from office.exchange.edxml.statuses import StatusCode
-from office.exchange.edxml.writer import serialize_message
 from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.factory import open_end
 from office.exchange.ends.folder import FolderEnd
@@ -26,7 +24,6 @@ from office.exchange.ends.port import Agency, Away, Rejected
 from office.exchange.simulator.bodies import PLAYED, SECOND_COUNCIL
 from office.exchange.simulator.faults import Faults, set_faults
 from office.exchange.simulator.server import running
-from office.exchange.simulator.state import kind_of
 from tests.office.exchange.edxml.samples import (
     DOCUMENT,
     STATUS,
@@ -34,9 +31,8 @@ from tests.office.exchange.edxml.samples import (
     refusal,
     varied,
 )
+from tests.office.exchange.ends.helpers import A, B, send, taken
 from tests.pace import PATIENCE
-
-A, B = DOCUMENT.sender.id, DOCUMENT.to[0].id
 
 
 @pytest.fixture
@@ -53,19 +49,6 @@ def pair(request, tmp_path):
     if request.param == "axis":
         way = {"exchange_url": request.getfixturevalue("axis")[0].url, "exchange_token": "word"}
     return [open_end(load(tmp_path, {}, exchange_organ_id=one, **way)) for one in (A, B)]
-
-
-def send(end, message=DOCUMENT, **changes):
-    return end.send(BytesIO(serialize_message(replace(message, **changes))), kind_of(message))
-
-
-def taken(end):
-    found = []
-    for key in end.waiting():
-        end.fetch(key, raw := BytesIO())
-        end.settle(key)
-        found.append(read(raw.getvalue(), strict=True))
-    return found
 
 
 def test_no_end_by_default_and_none_by_halves(tmp_path):

@@ -28,10 +28,10 @@ from office.exchange.ends.vdxp import format_timestamp, signed_headers
 from office.exchange.simulator import gateway, wire
 from office.exchange.simulator.server import running
 from office.kit.connections.tables import connection_status
-from tests.office.admin.test_settings import administrator, effective, rows
+from tests.office.admin.settings_helpers import administrator, effective, rows
 from tests.office.exchange.councils import Council
 from tests.office.exchange.edxml.samples import DOCUMENT, STATUS, XML
-from tests.office.exchange.ends.test_ends import A, B, send, taken
+from tests.office.exchange.ends.helpers import A, B, send, taken
 
 SECRET = "example-secret"
 OK = {"status": "OK", "ErrorCode": 0, "ErrorDesc": "Success"}

@@ -9,13 +9,13 @@ from hub.auth.service import Door
 from office.centre.sharing.views import PATH as SHARING
 from office.petitions.store import PATH
 from tests.hub.auth.hall import ADMIN, CLERK
-from tests.hub.web.test_in_browser import SIZES
+from tests.hub.web.in_browser_helpers import SIZES
 from tests.office.exchange.councils import rounds
 from tests.office.exchange.province import PROVINCE, ROAD, TAN_PHU, province
+from tests.office.in_browser_helpers import look_at
+from tests.office.kit.register.in_browser_helpers import press
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.kit.register.test_in_browser import press
 from tests.office.petitions.sending.desk import HEALTH
-from tests.office.test_in_browser import look_at
 from tests.pace import PATIENCE_MS
 
 __all__ = ["province"]

@@ -28,9 +28,9 @@ from office.petitions.tables import answers, petitions
 from office.profile.operations import switch_modules
 from tests.hub.auth.hall import CLERK
 from tests.office.exchange import province as councils
+from tests.office.exchange.bodies_helpers import axis
 from tests.office.exchange.councils import rounds
 from tests.office.exchange.province import AN_HOA, PROVINCE, ROAD, STRANGER, TAN_PHU, province
-from tests.office.exchange.test_bodies import axis
 from tests.office.petitions.sending.desk import HEALTH
 
 __all__ = ["axis", "province"]

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from office.feedback.cues import CUES, is_emergency, warnings_in
 from office.kit.tables.words import normalize_text
-from tests.office.test_in_browser import signed_in
+from tests.office.in_browser_helpers import signed_in
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]

@@ -17,12 +17,11 @@ from office.feedback.identity import Contact
 from office.feedback.intake import Report, join
 from office.feedback.links import find_key_holder
 from office.feedback.messages.erasure import erase_contacts
-from office.feedback.messages.sender import notify_reporters
 from office.feedback.messages.tables import mails, texts
 from office.feedback.rules import Reason
 from office.feedback.tables import reporters
-from office.kit.jobs import Job
-from tests.office.kit.notices.test_mail import ADDRESS, smtp
+from tests.office.feedback.messages.helpers import run
+from tests.office.kit.notices.helpers import ADDRESS, smtp
 
 __all__ = ["smtp"]
 PHONE = Contact(phone="0912 345 678")
@@ -51,14 +50,6 @@ def gateway(street):
         Thread(target=server.serve_forever, args=(0.02,)).start()
         yield server
         server.shutdown()
-
-
-def run(street, work=notify_reporters, minutes: int = 11) -> None:
-    """A job goes by the street's clock. News that is found at once waits two minutes."""
-    house = street.house
-    house.now += minutes * MINUTE
-    facts = {"now": house.now, "office": house.office, "settings": house.doors.settings}
-    work(Job(id=1, args={}, owner=None, done=0, progress=lambda *_: None, **facts))
 
 
 def sent(street, table=texts) -> list[tuple[int, str]]:

@@ -6,22 +6,17 @@ from sqlalchemy import select
 from hub.errors import UserError
 from office.feedback import answers, dispatch, store
 from office.feedback.identity import Contact
-from office.feedback.public_history import public_history
 from office.feedback.rules import State, Step
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 from office.places.tables import communes
 from tests.hub.auth.hall import SON
-from tests.office.feedback.screening.test_screening import PATH, act, of, press
+from tests.office.feedback.screening.corrections_helpers import story
+from tests.office.feedback.screening.screening_helpers import PATH, act, of, press
 from tests.portal.phone.land import settled
 
 OLD, NEW = "UBND xã Phúc Lĩnh", "UBND xã Ưu Lộc"
-
-
-def story(street, case: int) -> list[str]:
-    with street.house.office.connect() as connection:
-        return [event.step for event in public_history(connection, street.case(case))]
 
 
 def add_commune_body(tx, name: str) -> Body:

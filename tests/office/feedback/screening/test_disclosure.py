@@ -6,7 +6,7 @@ from sqlalchemy import select
 from office.feedback import answers, dispatch, store
 from office.kit.database.tables import changed_rows
 from office.letters.tables import letters
-from tests.office.feedback.screening.test_screening import PATH, act, of, press
+from tests.office.feedback.screening.screening_helpers import PATH, act, of, press
 from tests.office.forms import filled
 from tests.office.privacy.confirming import tick_on
 

@@ -13,8 +13,8 @@ from office.feedback.screening.jobs import mend_merges
 from office.feedback.tables import link_mails, photos
 from office.kit.rights.tables import unit
 from tests.hub.auth.hall import SON
-from tests.office.feedback.screening.test_corrections import story
-from tests.office.feedback.screening.test_screening import PATH, act, of, press
+from tests.office.feedback.screening.corrections_helpers import story
+from tests.office.feedback.screening.screening_helpers import PATH, act, of, press
 
 SPARKS = "Dây điện đứt rơi xuống đường, đang tóe lửa"
 TERMS = "urgent", "first_due", "due"

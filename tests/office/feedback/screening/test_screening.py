@@ -25,27 +25,9 @@ from office.petitions.tables import petitions
 from tests.hub.auth.hall import ADMIN, CLERK, SON
 from tests.hub.web.guests import forms_of
 from tests.office.admin.audit.reading import csv_rows
+from tests.office.feedback.screening.screening_helpers import PATH, act, of, press
 
-PATH = "/office/feedback"
 HOA = Contact(name="Lê Thị Hoa", phone="0912345678")
-
-
-def press(clerk, part: str, **fields) -> int:
-    """Send the form whose action holds `part`, and follow where it leads."""
-    answer = clerk.fill_in(next(it for it in forms_of(clerk.page) if part in it), **fields)
-    if answer.status_code == 303:
-        clerk.follow(answer)
-    return answer.status_code
-
-
-def act(street, case: int, name: str, **fields) -> int:
-    clerk = street.house.clerk
-    assert clerk.open(f"{PATH}/{case}/{name}").status_code == 200
-    return press(clerk, f"/{case}/{name}", **fields)
-
-
-def of(street, case: int, *columns: str) -> tuple:
-    return tuple(getattr(street.case(case), name) for name in columns)
 
 
 @pytest.mark.both_databases

@@ -17,12 +17,8 @@ from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Retry
 from tests.hub.served import closed_port
+from tests.office.kit.files.helpers import s3
 from tests.pace import PATIENCE
-
-
-def s3(port):
-    keys = {"s3_access_key": "dummy", "s3_secret_key": "dummy"}
-    return {"s3_endpoint": f"http://127.0.0.1:{port}", "s3_bucket": "council", **keys}
 
 
 @pytest.fixture(params=["folder", "s3", "database"])

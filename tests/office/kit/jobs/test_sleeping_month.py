@@ -16,7 +16,7 @@ from office.kit.jobs.worker import Worker
 from office.kit.notices import smtp
 from office.kit.notices.tables import mailbox, notice
 from office.kit.registry import job_kinds
-from tests.releases.test_opening import NOW, opened, unpack
+from tests.releases.opening_helpers import NOW, opened, unpack
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

@@ -13,9 +13,9 @@ from office.kit.notices.tables import failed_mails
 from office.kit.registry import implementations_of
 from office.tasks import operations
 from office.tasks.doing.tables import keys
-from tests.office.kit.notices.test_mail import ADDRESS
+from tests.office.kit.notices.helpers import ADDRESS
 from tests.office.tasks.conftest import shop
-from tests.office.tasks.doing.test_links import POWER, deliver, smtp
+from tests.office.tasks.doing.helpers import POWER, deliver, smtp
 
 __all__ = ["shop", "smtp"]
 UNKNOWN = f"550 5.1.1 <{ADDRESS}>: User unknown"

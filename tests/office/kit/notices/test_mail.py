@@ -3,15 +3,11 @@
 import asyncio
 import socket
 import ssl
-from collections.abc import Iterator
-from contextlib import ExitStack
 from datetime import UTC, date, datetime
-from email import message_from_bytes, policy
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 from msgspec.structs import replace
 from sqlalchemy import Engine, select
@@ -39,46 +35,15 @@ from office.kit.notices.mail_check import check_server, server_failure
 from office.kit.notices.sender import FAULT, Enclosure, send_all, send_mail
 from office.kit.notices.tables import mailbox
 from tests.failures import expects_error
-from tests.office.deadlines.test_upgrade import migrate_again
+from tests.office.deadlines.helpers import migrate_again
 from tests.office.hooking import implement
-from tests.ports import free_port
+from tests.office.kit.notices.helpers import ADDRESS, MailServer, smtp
 
-ADDRESS = "lam@example.test"
+__all__ = ["smtp"]
 
 
 def at(time: str) -> int:
     return int(datetime.fromisoformat(f"2026-12-{time}+07:00").timestamp()) * SECOND
-
-
-class MailServer(ExitStack):
-    def __init__(self) -> None:
-        super().__init__()
-        self.mails, self.answer = [], "250 OK"
-        self.settings = Settings(
-            origins=("https://hdnd.example.test",),
-            smtp_host="127.0.0.1",
-            smtp_port=free_port(),
-            smtp_security="none",
-            smtp_from="vp@example.test",
-        )
-
-    def start(self, **options: object) -> None:
-        where = "127.0.0.1", self.settings.smtp_port
-        controller = Controller(self, *where, server_hostname="mail", ready_timeout=30, **options)
-        controller.start()
-        self.callback(controller.stop)
-
-    async def handle_DATA(self, server, session, envelope) -> str:
-        assert envelope.rcpt_tos == [ADDRESS]
-        if self.answer.startswith("250"):
-            self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
-        return self.answer
-
-
-@pytest.fixture
-def smtp() -> Iterator[MailServer]:
-    with MailServer() as server:
-        yield server
 
 
 @pytest.fixture

@@ -10,32 +10,17 @@ from office.guests.slice import SLICE
 from office.guests.tables import guests
 from office.kit.hooks import DEMO_DATA
 from office.kit.registry import implementations_of
-from tests.hub.auth.hall import ADMIN, CLERK
-from tests.hub.web.test_in_browser import SIZES
+from tests.hub.auth.hall import ADMIN
+from tests.hub.web.in_browser_helpers import SIZES
+from tests.office.in_browser_helpers import LOOKS, look_at
+from tests.office.kit.register.files_helpers import MESSY
+from tests.office.kit.register.in_browser_helpers import page, press, sign_in
 from tests.office.kit.register.stock import IMPORT, LIST, NEW, numbered, on_sqlite, stock
-from tests.office.kit.register.test_files import MESSY
-from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
 
+__all__ = ["page"]
+
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(300), on_sqlite]
-
-
-def sign_in(page, backoffice, **more: str) -> None:
-    cookies = {**backoffice.signed_in(CLERK, Door.DESK).browser.cookies, **more}
-    url = backoffice.origin
-    page.context.add_cookies([{"name": it, "value": cookies[it], "url": url} for it in cookies])
-
-
-@pytest.fixture
-def page(chromium, backoffice):
-    with chromium.new_context(base_url=backoffice.origin) as context:
-        context.set_default_timeout(PATIENCE_MS)
-        yield context.new_page()
-
-
-def press(page, key: str) -> None:
-    with page.expect_navigation():
-        page.locator(f"{key}:visible").first.click()
 
 
 def types_in(page, backoffice):

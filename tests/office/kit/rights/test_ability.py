@@ -32,7 +32,7 @@ from office.tasks.reminders.absence import absence_warning
 from office.tasks.tables import tasks
 from office.units import appointments
 from tests.hub.auth.hall import ADMIN, THE_HUB
-from tests.office.accounts.test_leaving import CLOSE, HEAD, LAN, MEMBER, PAGE, Office, choices
+from tests.office.accounts.helpers import CLOSE, HEAD, LAN, MEMBER, PAGE, Office, choices
 from tests.office.roster.lists import FIRST, ROSTER, import_list, submit
 from tests.office.tasks.workshop import Workshop
 

@@ -14,7 +14,7 @@ from office.kit.search.rules import parse
 from office.kit.search.sources import Hit, TableSearch
 from office.kit.search.tables import search_terms
 from office.kit.slice import Slice
-from tests.office.kit.search.test_rules import FOUND, MISSED, TEXT, TITLE
+from tests.office.kit.search.helpers import FOUND, MISSED, TEXT, TITLE
 
 BY = ActingUser("C1", "")
 

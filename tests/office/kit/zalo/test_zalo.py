@@ -32,7 +32,7 @@ from office.members.rules import Delegate
 from office.opinions.mail import LETTERS
 from tests.hub.auth.hall import ADMIN, CLERK, SON, THE_HUB
 from tests.office.feedback.conftest import street
-from tests.office.kit.notices.test_mail import ADDRESS, smtp
+from tests.office.kit.notices.helpers import ADDRESS, smtp
 from tests.pace import PATIENCE
 
 __all__ = ["smtp", "street"]

@@ -6,14 +6,12 @@ import pytest
 from sqlalchemy import select
 
 from db.engine import write
-from hub.app.operations import create_session, enrol
+from hub.app.operations import enrol
 from hub.clock import localtime
-from hub.meeting.base import CommandContext
-from hub.meeting.kinds import Convener, ItemKind, Mark
+from hub.meeting.kinds import Convener, Mark
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule
-from hub.meeting.sitting.session import PlanSession
-from hub.meeting.state.meeting import Item, Session, Sitting
+from hub.meeting.state.meeting import Session
 from office.documents.operations import mark_paper_item
 from office.documents.tables import documents, renditions, versions
 from office.kit.derived_columns import empty_text_values
@@ -30,10 +28,11 @@ from office.supervision.tables import supervisions
 from office.tasks.operations import NewTask, give
 from office.tasks.passages import Origin
 from office.tasks.tables import tasks
-from tests.hub.meeting.sentences import ADMIN, CLERK, plan
+from tests.hub.meeting.sentences import CLERK
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
 from tests.office.ledger import hall
+from tests.office.ledger.followup.helpers import plan_meeting
 from tests.office.secretariat import read_pdf
 from tests.office.tasks.workshop import Workshop
 
@@ -112,20 +111,6 @@ def then_tasks_outlast_the_number_of_their_conclusion(shop: Workshop, schedule: 
         report = session_report(tx.connection, shop.today, schedule, 6)
     assert [it.row.title for it in report.conclusions] == ["since"]
     assert "chưa ban hành lại: since" in shop.house.clerk.open("/office/ledger/report").text
-
-
-def plan_meeting(office, name: str, day: str, first_item: str) -> None:
-    planned = plan(
-        session=Session(name=name, council="HĐND tỉnh"),
-        sittings=(Sitting(id="B1", title="Sáng", starts=f"{day}T08:00", ends=f"{day}T11:00"),),
-        people=tuple(office.meeting().people.values()),
-        items=(
-            Item(id="a", title=first_item, sitting="B1"),
-            Item(id="q", title="Chất vấn", kind=ItemKind.QUESTIONING, sitting="B1"),
-        ),
-    )
-    context = CommandContext(ADMIN, hall.NOW)
-    create_session(office.hub.engine, lambda ask: ask(context, PlanSession(plan=planned)))
 
 
 @pytest.fixture

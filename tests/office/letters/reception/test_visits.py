@@ -1,7 +1,6 @@
 """A day of reception and its register, through the pages."""
 
 import io
-from datetime import timedelta
 
 import openpyxl
 import pytest
@@ -12,16 +11,16 @@ from office.kit.changes import change
 from office.letters import store as letter_records
 from office.letters.codes import code_of
 from office.letters.identity import Identities
-from office.letters.reception import schedule
 from office.letters.reception.paths import DAYS, PATH, REGISTER, SCHEDULE, VISITS
 from office.letters.reception.tables import entries, visits
 from office.letters.tables import letters, looks, permits, steps
 from office.petitions import store as petitions
-from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
+from tests.hub.auth.hall import CLERK, HA, THE_HUB
 from tests.office.backoffice import BackOffice
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch
-from tests.office.letters.test_identity import written
+from tests.office.letters.identity_helpers import written
+from tests.office.letters.reception.helpers import arrive, fill, hear, plan, turn
 from tests.office.secretariat import Visitor, read_pdf
 
 FILE = f"{REGISTER}/year/2026/file"
@@ -30,41 +29,10 @@ DIKE = "Kè sông Trầm dừng thi công đã hơn một năm"
 MP3 = b"ID3\x03" + bytes(range(200))
 
 
-def plan(backoffice: BackOffice, ahead: int = 0) -> None:
-    day = {"day": localtime(backoffice.now).date() + timedelta(days=ahead), "kind": "regular"}
-    day |= {"starts": "07:30", "ends": "11:30", "place": "Trụ sở", "points": "", "note": ""}
-    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
-        schedule.plan(
-            tx, day | {"person": SON, "host": "Cao Đình Quốc Sơn, Trưởng ban"}, "once", None
-        )
-
-
 @pytest.fixture
 def clerk(backoffice: BackOffice) -> Visitor:
     plan(backoffice)
     return backoffice.clerk
-
-
-def fill(clerk: Visitor, path: str, **typed: str) -> int:
-    clerk.open(path)
-    answer = clerk.fill_in(path, **typed)
-    if answer.status_code == 303:
-        clerk.follow(answer)
-    return answer.status_code
-
-
-def arrive(clerk: Visitor, day: int = 1, **typed: str) -> int:
-    return fill(clerk, f"{DAYS}/{day}/arrival", **{"name": "Lê Thị Mận", "subject": "Đất"} | typed)
-
-
-def turn(clerk: Visitor, visit: int, to: str) -> int:
-    path = f"{VISITS}/{visit}"
-    clerk.open(path)
-    return clerk.send(f"{path}/turn?{to}").status_code
-
-
-def hear(clerk: Visitor, visit: int, **typed: str) -> int:
-    return fill(clerk, f"{VISITS}/{visit}/hearing", **typed)
 
 
 @pytest.mark.parametrize("name", ["Lê Thị Mận", "Bà Lê Thị Mận", "Lê Thị Mận (thôn 3)"])

@@ -8,9 +8,10 @@ from office.library.act_import.queue_views import PATH
 from office.library.acts import load_acts
 from office.library.doubts import load_unclear
 from office.record.life.tables import entered, links
+from tests.office.library.act_import.helpers import decide, imported
 from tests.office.library.act_import.samples import REPEAL, choose, resolution
-from tests.office.library.act_import.test_views import decide, imported
-from tests.office.supervision.life.test_library import Workshop, press
+from tests.office.supervision.life.library_helpers import press
+from tests.office.tasks.workshop import Workshop
 
 SENTENCE = "Điều 1 có hiệu lực khi Chính phủ ban hành hướng dẫn."
 UNCLEAR = f"{resolution(12)}Điều 3. {'Các xã thi hành. ' * 40}{SENTENCE}"

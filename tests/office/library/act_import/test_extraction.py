@@ -13,7 +13,7 @@ from office.library.act_import.extraction import extract
 from office.library.act_import.rules import OTHER_TYPE, SECRET
 from tests.machine import needs
 from tests.office.documents.pipeline.samples import docx_of, pdf_of, saved, saved_as, scan, stamped
-from tests.office.documents.rendering.test_word_stamps import IN_CAPITALS, WATERMARKED
+from tests.office.documents.rendering.word_stamps_helpers import IN_CAPITALS, WATERMARKED
 
 LINE = "Điều 1. Hội đồng nhân dân quyết định."
 

@@ -8,10 +8,10 @@ from office.library.act_import.queue_views import PATH
 from office.record.life.tables import entered, links
 from tests.office.conftest import ROOT
 from tests.office.documents.intake.conftest import ON_SQLITE
-from tests.office.documents.intake.test_in_browser import drop
+from tests.office.documents.intake.in_browser_helpers import drop
+from tests.office.in_browser_helpers import look_at
+from tests.office.library.act_import.helpers import imported
 from tests.office.library.act_import.samples import resolution
-from tests.office.library.act_import.test_views import imported
-from tests.office.test_in_browser import look_at
 from tests.pace import PATIENCE_MS
 
 RESOLUTIONS = ROOT.parent / "shared" / "data" / "resolutions"

@@ -13,10 +13,11 @@ from office.library import review
 from office.library.act_import.queue_views import PATH
 from office.library.tables import other_texts, passages
 from office.record.life.tables import entered, links, stages
+from tests.office.library.act_import.helpers import count_stored, decide, imported, states
 from tests.office.library.act_import.samples import REPEAL, choose, resolution
-from tests.office.library.act_import.test_views import count_stored, decide, imported, states
-from tests.office.supervision.life.test_library import Workshop, press
-from tests.office.supervision.life.test_views import TEXT, recorded
+from tests.office.supervision.life.library_helpers import press
+from tests.office.supervision.life.views_helpers import TEXT, recorded
+from tests.office.tasks.workshop import Workshop
 from tests.pace import PATIENCE
 
 FIRST = resolution(12, "Hỗ trợ 500.000 đồng mỗi tháng.")

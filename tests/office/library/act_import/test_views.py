@@ -1,64 +1,32 @@
 """The import page: its queue and its review list."""
 
-import re
 from io import BytesIO
 
 import pytest
-from sqlalchemy import select
 
 from hub import settings
 from hub.meeting.base import SECOND
 from hub.vote_signal import POLL_SECONDS, clear_vote_signal, signal_vote
 from office.documents.intake.archives import MOST_FILES, Piece
 from office.kit.database.verify import needed_files
-from office.kit.files.tables import files
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.queue import LEASE
-from office.kit.jobs.worker import Worker
 from office.library.act_import import jobs, operations, review
-from office.library.act_import.queue_views import PATH
 from office.library.act_import.rules import unpack
 from office.library.act_import.tables import queued_files
 from office.record.life.tables import entered, links
-from tests.office.kit.files.sending import patch
+from tests.office.library.act_import.helpers import (
+    count_stored,
+    decide,
+    imported,
+    post,
+    states,
+    upload,
+)
 from tests.office.library.act_import.samples import REPEAL, resolution, zip_of
 
 THREE = {f"{name}.txt": resolution(number) for number, name in enumerate("abc", 11)}
-
-
-def post(backoffice, path, **fields):
-    token = re.search(r'data-token="([^"]+)"', backoffice.clerk.open(PATH).text)[1]
-    return backoffice.clerk.browser.post(f"{PATH}/{path}", data={"token": token, **fields})
-
-
-def upload(backoffice, members, **fields):
-    """Put files into the queue, unread."""
-    content = zip_of(members)
-    answer = post(
-        backoffice, "uploads", name="acts.zip", size=len(content), declared="yes", **fields
-    )
-    patch(backoffice.clerk, answer.headers["location"], 0, content)
-    Worker(backoffice.office, backoffice.doors.settings, [jobs.RECEIVE]).run_due()
-
-
-def imported(backoffice, members, **fields):
-    upload(backoffice, members, **fields)
-    backoffice.work()
-    return backoffice.clerk.open(PATH).text
-
-
-def decide(backoffice, **fields):
-    return backoffice.clerk.fill_in(f"{PATH}?page=1", **fields)
-
-
-def states(backoffice):
-    return [state for (state,) in backoffice.rows(queued_files, "state")]
-
-
-def count_stored(backoffice):
-    with backoffice.office.connect() as connection:
-        return len(connection.execute(select(files)).all())
 
 
 def test_an_archive_may_hold_more_files_than_a_sessions_papers(tmp_path):

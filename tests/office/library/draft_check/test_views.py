@@ -11,7 +11,7 @@ from office.documents.rules import Kind
 from office.documents.tables import pages
 from tests.hub.meeting.sentences import CLERK
 from tests.office.documents.papers import papers_in
-from tests.office.invitations.test_pages import MEETING, OWN
+from tests.office.invitations.helpers import MEETING, OWN
 from tests.office.library.draft_check.samples import AID, AID_TEXT, add
 from tests.office.meetings.council import LEGAL, Council
 from tests.office.record.resolutions import council

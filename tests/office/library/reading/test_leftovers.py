@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from office.library.reading.acts import read_act
-from tests.office.library.reading.test_every_word import HEAD, OWN, A, B
+from tests.office.library.reading.every_word_helpers import HEAD, OWN, A, B
 
 C = "Nghị quyết số 93/2018/NQ-HĐND ngày 10/7/2018 của Hội đồng nhân dân tỉnh"
 COMMUNE = "trên địa bàn xã Vinh Phong"

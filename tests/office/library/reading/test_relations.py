@@ -9,8 +9,7 @@ from office.kit.act_numbers import normalize_number
 from office.library.reading.acts import read_act
 from office.library.reading.citations import find_citations
 from office.record.life.names import issuer_key
-
-A, B, C = (f"Nghị quyết số 0{n}/201{n}/NQ-HĐND" for n in (1, 2, 3))
+from tests.office.library.reading.relations_helpers import A, B, C
 
 
 def relations(text):

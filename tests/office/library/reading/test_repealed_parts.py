@@ -7,7 +7,7 @@ from office.library.reading.guesses import SOME_PART
 from office.library.reading.places import places_in
 from office.record.life.matching import Reference
 from office.record.life.relation import Reach, Relation
-from tests.office.library.reading.test_force import OLD, OWN, read
+from tests.office.library.reading.force_helpers import OLD, OWN, read
 
 NUMBER = "12/2015/NQ-HĐND"
 AMENDING = f"Điều 4a. Sửa đổi, bổ sung một số điều của {OLD} như sau:\n1. Sửa đổi Điều 1."

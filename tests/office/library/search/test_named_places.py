@@ -9,7 +9,7 @@ from office.library.search.passages import search_passages
 from office.library.search.provisions import rank_provisions
 from office.similarity.questions import read_question
 from tests.office.library.amending import BASE, act_text, add_confirmed, later
-from tests.office.supervision.life.test_library import library as library
+from tests.office.supervision.life.library_helpers import library as library
 
 LONG = "Hộ nghèo ở vùng cao được hỗ trợ theo điều này và các điều khác. " * 20
 ARTICLES = f"""Điều 5. Mức hỗ trợ

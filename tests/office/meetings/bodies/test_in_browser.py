@@ -3,9 +3,9 @@
 import pytest
 
 from tests.hub.meeting.sentences import CLERK
+from tests.office.in_browser_helpers import LOOKS, look_at, signed_in
 from tests.office.meetings.council import STANDING, Council
-from tests.office.session.importing.test_in_browser import press
-from tests.office.test_in_browser import LOOKS, look_at, signed_in
+from tests.office.session.importing.in_browser_helpers import press
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 

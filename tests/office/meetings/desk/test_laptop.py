@@ -14,8 +14,8 @@ from hub.meeting.kinds import Stage
 from hub.meeting.state.host_state import MeetingPurpose
 from office.meetings.rules import Guest
 from tests.chair_console import laptop
+from tests.chair_console.budgets_helpers import Watched
 from tests.chair_console.page import gold, press_gold, sound
-from tests.chair_console.test_budgets import Watched
 from tests.delegate_ui.wire import Wire
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in

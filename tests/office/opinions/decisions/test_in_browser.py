@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.hub.auth.hall import HA, SON
+from tests.office.in_browser_helpers import look_at
+from tests.office.kit.register.in_browser_helpers import page, press, sign_in
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.kit.register.test_in_browser import page, press, sign_in
 from tests.office.opinions.decisions.bodies import LAN, NAM, NEW, PDF, own
-from tests.office.test_in_browser import look_at
 
 __all__ = ["page"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300), on_sqlite]

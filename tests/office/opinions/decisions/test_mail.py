@@ -13,7 +13,7 @@ from office.profile.operations import switch_modules
 from tests.hub.auth.hall import HA, SON
 from tests.office.members.council import BY, at, give_addresses
 from tests.office.opinions.decisions.bodies import LAN, NAM, own, said, step
-from tests.office.opinions.decisions.test_rules import decision_of
+from tests.office.opinions.decisions.helpers import decision_of
 
 
 def test_only_the_silent_are_reminded_and_only_until_the_deadline(office_db, postbox, work):

@@ -24,9 +24,10 @@ from tests.office.opinions.decisions.bodies import (
     step,
     without_button,
 )
+from tests.office.paperwork.editing_helpers import finished_in_word
+from tests.office.paperwork.in_word import upload
 from tests.office.paperwork.issuing import issue_paper
-from tests.office.paperwork.test_editing import finished_in_word, upload
-from tests.office.profile.test_profile import save_profile
+from tests.office.profile.helpers import save_profile
 
 POLL = "/office/opinions/new"
 

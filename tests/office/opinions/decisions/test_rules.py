@@ -8,29 +8,18 @@ from msgspec.structs import replace
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import Choice
-from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Threshold
-from office.members.rules import Delegate
+from hub.meeting.state.host_state import BodyRules, Threshold
 from office.opinions.decisions.rules import (
     Ballot,
-    Decision,
     Stage,
     count,
     counted_ballots,
     rule_label,
 )
+from tests.office.opinions.decisions.helpers import CASTING, PLAIN, decision_of
 
 CHOICES = {"+": Choice.FOR, "-": Choice.AGAINST, "0": Choice.ABSTAIN, ".": None}
-PLAIN, CASTING = BodyRules(), BodyRules(casting_vote=True)
 TWO_THIRDS = BodyRules(majority=Threshold.TWO_THIRDS, casting_vote=True)
-
-
-def decision_of(size, rules=PLAIN):
-    members = tuple(map(str, range(size)))
-    body = Body(
-        kind=BodyKind.STANDING, unit=1, name="", members=members, heads=members[:1], rules=rules
-    )
-    roster = tuple(Delegate(id=id, name=id, listed=id) for id in members)
-    return Decision(id=7, body=body, question="?", deadline=10, roster=roster, sent_at=1)
 
 
 def result_of(marks, rules=PLAIN):

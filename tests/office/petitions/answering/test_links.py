@@ -25,7 +25,7 @@ from office.petitions.answering.tables import keys, mails
 from office.petitions.sending.batches import PATH
 from office.units.addresses import remember_address
 from tests.office.kit.files.sending import PDF
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.outgoing.papers import kept
 from tests.office.petitions.sending.desk import ROADS
 

@@ -7,7 +7,7 @@ from office.kit.rights.tables import unit
 from office.petitions.directory import Directory
 from office.petitions.tables import fields
 from tests.hub.auth.hall import THE_HUB
-from tests.office.petitions.triage.test_suggestions import add_unit
+from tests.office.petitions.triage.helpers import add_unit
 
 PATH = "/office/fields"
 

@@ -11,17 +11,17 @@ from sqlalchemy import select
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.petitions import store
-from office.petitions.likeness.jobs import OPEN_PAIRS, count_new, sweep
+from office.petitions.likeness.jobs import sweep
 from office.petitions.likeness.lineage import merge
 from office.petitions.likeness.search import NEAR, similar
 from office.petitions.likeness.tables import compared
 from office.petitions.tables import petitions
 from office.places.tables import communes
 from tests.hub.auth.hall import THE_HUB
+from tests.office.petitions.likeness.helpers import BRIDGE, swept
 from tests.office.petitions.likeness.said import DAY, raised
 from tests.office.session.reading.office_files import real
 
-BRIDGE = "Cầu treo thôn 5 mục ván, học sinh đi học rất nguy hiểm."
 PENSION = "Đề nghị hạ tuổi hưởng trợ cấp hưu trí xuống 70 tuổi."
 
 
@@ -30,13 +30,6 @@ def found(office, text, commune=None, place="", **more):
         return {
             it.row.id: it.shared_words for it in similar(connection, text, commune, place, **more)
         }
-
-
-def swept(office):
-    sweep(office)
-    with office.connect() as connection:
-        assert count_new(connection) == 0
-        return set(map(tuple, connection.execute(OPEN_PAIRS)))
 
 
 def commune(tx, name, **more):

@@ -20,8 +20,8 @@ from office.petitions.tables import answers, petitions
 from office.similarity import process
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.forked import run_command
+from tests.office.petitions.likeness.helpers import BRIDGE, swept
 from tests.office.petitions.likeness.said import raised
-from tests.office.petitions.likeness.test_search import BRIDGE, swept
 from tests.real_models import install_real_model
 
 WATER = "Đề nghị đầu tư công trình cấp nước sinh hoạt."

@@ -8,18 +8,11 @@ import pytest
 
 from office.kit.database.engine import open_office
 from office.petitions.report.figures import Figures
-from office.petitions.rules import Result
 from tests.nghitruong.cli.typed import asked, done
+from tests.office.petitions.report.helpers import RESULTS
 from tests.office.session.reading.office_files import real, real_path
 
 pytestmark = pytest.mark.slow
-
-RESULTS = {
-    "Đã giải quyết": (Result.RESOLVED, "Đã giải quyết xong"),
-    "Đang giải quyết": (Result.IN_PROGRESS, "Đang giải quyết"),
-    "Đã giải trình, thông tin": (Result.EXPLAINED, "Giải trình, cung cấp thông tin"),
-    "Chưa giải quyết (nguyên nhân khách quan)": (Result.NOT_RESOLVED, "Chưa giải quyết"),
-}
 
 
 def test_each_batch_has_its_published_totals(tmp_path):

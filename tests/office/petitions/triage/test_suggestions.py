@@ -8,7 +8,6 @@ import pytest
 from office.kit.changes import change
 from office.kit.council.profile import CouncilLevel, Profile, call_with_profile
 from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
-from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
 from office.kit.tables.words import normalize_text
 from office.petitions import store
@@ -16,8 +15,8 @@ from office.petitions.triage.reasons import reasons
 from office.petitions.triage.suggestions import Guesser
 from office.units.tables import mergers
 from tests.hub.auth.hall import THE_HUB
+from tests.office.petitions.triage.helpers import SAID, add_unit
 
-SAID = {"received": date(2026, 11, 2), "source": "counter"}
 PLACE = {"commune": None, "place": "xã Ưu Lộc"}
 DOCTOR, FERRY = "Đề nghị tỉnh cử bác sĩ về trạm y tế.", "Bến đò ngang thiếu áo phao"
 # The level, the body that is filled in, and the body if the province is chosen.
@@ -41,11 +40,6 @@ BY_WORDS = {
 def tx(office_db):
     with change(office_db, THE_HUB, 0) as tx:
         yield tx
-
-
-def add_unit(tx, kind, name):
-    row = {"kind": kind, "name": name, "first_day": None}
-    return tx.insert(unit, **row, **derived_values(unit, row))
 
 
 def decide(tx, text, level="province", body="Cảng vụ", **more):

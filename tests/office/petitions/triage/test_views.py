@@ -28,7 +28,7 @@ from office.places.tables import communes
 from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
 from tests.hub.web.guests import where
 from tests.office.forms import filled
-from tests.office.petitions.triage.test_suggestions import SAID, add_unit
+from tests.office.petitions.triage.helpers import SAID, add_unit
 
 PILE = "/office/petitions/triage"
 FIRST, SECOND = (f"/office/petitions/{it}/triage" for it in (1, 2))

@@ -14,7 +14,7 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import Recorded, everything
 from tests.office.official.papers import pages_of
 from tests.office.record.accounts import account_of
-from tests.office.record.test_drafting import PRIVATE, discussing, golden_account, spoken
+from tests.office.record.drafting_helpers import PRIVATE, discussing, golden_account, spoken
 
 pytestmark = pytest.mark.usefixtures("bundled")
 

@@ -6,7 +6,7 @@ from office.record.account import Decision
 from office.record.annexes.extracts import IssuedMinutes, extract_of
 from office.record.drafting import draft
 from tests.office.record.accounts import account_of
-from tests.office.record.test_drafting import discussing, spoken
+from tests.office.record.drafting_helpers import discussing, spoken
 
 
 def test_a_draft_adopted_on_a_list_gets_the_vote_in_the_final_words_without_the_list():

@@ -5,7 +5,6 @@ import shutil
 import subprocess
 from importlib.resources import files
 from pathlib import Path
-from zipfile import ZipFile, is_zipfile
 
 import pytest
 from lxml import etree
@@ -21,6 +20,7 @@ from office.record.archive.akoma import NAMESPACE, act_xml
 from office.signing.verification import check_pdf
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.record.accounts import account_of
+from tests.office.record.archive.folder_helpers import all_words, facts_of
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import RESOLUTION, SAID, VI, Held, verified
 from tests.office.secretariat import read_pdf
@@ -41,23 +41,6 @@ def whole(plain: Path) -> Path:
     data, out = plain.parent / "data", plain.parent / "whole"
     done(asked("archive", "1", "--data", data, "--out", out, "--whole", **VI))
     return out
-
-
-def facts_of(archive: Path) -> dict:
-    return json.loads((archive / "metadata.json").read_bytes())
-
-
-def all_words(archive: Path) -> str:
-    """Return everything that can be read in a folder: names, texts, and what is packed."""
-    found = []
-    for file in (one for one in archive.rglob("*") if one.is_file()):
-        found += [file.name.encode(), file.read_bytes()]
-        if is_zipfile(file):
-            with ZipFile(file) as packed:
-                found += map(packed.read, packed.namelist())
-        elif file.suffix == ".pdf" and file.parent.name != "documents":
-            found.append(read_pdf(file.read_bytes()).encode())
-    return b"\n".join(found).decode(errors="replace")
 
 
 def test_it_is_checked_without_our_software_against_the_minutes(plain: Path) -> None:

@@ -27,7 +27,7 @@ from tests.office.documents.redaction.files import SECRET, build, line, sign, te
 from tests.office.documents.redaction.importing import issue_file
 from tests.office.publishing.council import soon
 from tests.office.record.archive.sessions import Held, stored
-from tests.office.record.archive.test_views import PAGE, work
+from tests.office.record.archive.views_helpers import PAGE, work
 from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]

@@ -32,10 +32,10 @@ from office.record.archive import verify
 from office.record.archive.record import JournalWithBoxes, read_record, write_record
 from office.record.archive.sealed_events import withheld_in
 from tests.hub.golden.journals import FOLDER, lines_of
-from tests.hub.record import test_hands_afar as afar
+from tests.hub.record import hands_afar_helpers as afar
 from tests.hub.record.records import Recorded, everything, saying, written
-from tests.hub.record.test_sheets import Rated
-from tests.office.record.test_drafting import golden_account
+from tests.hub.record.sheets_helpers import Rated
+from tests.office.record.drafting_helpers import golden_account
 
 GOLDEN = sorted(one for one in FOLDER.glob("*.jsonl") if ".seen" not in one.name)
 RECORDS = {"all": everything(), "rated": Rated(), "afar": afar.recorded()}

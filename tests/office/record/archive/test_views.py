@@ -10,18 +10,14 @@ import pytest
 
 from hub.app.operations import enrol
 from hub.auth.audit import AuditAction
-from office.documents.dossiers.bundle.storage import stored_bundles
-from office.record.archive.slice import SLICE
 from tests.nghitruong.cli.typed import done
-from tests.office.documents.dossiers.sittings import work_off
-from tests.office.documents.papers import papers_in
 from tests.office.outgoing.papers import issued, on
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import Held, stored, verified
+from tests.office.record.archive.views_helpers import PAGE, work
 from tests.office.record.recordings import recorded
-from tests.office.secretariat import ONE, Secretariat, Visitor, secretariat
+from tests.office.secretariat import Secretariat, Visitor, secretariat
 
-PAGE = f"{ONE}/archive"
 pytestmark = pytest.mark.timeout(120)
 
 
@@ -30,14 +26,6 @@ def opened(office: Secretariat) -> None:
     stored(office.hub.data, record)
     enrol(office.hub.doors, record.meeting, office.hub.clock.now())
     office.hub.start()
-
-
-def work(office: Secretariat) -> list[str]:
-    """Run the archive's jobs and return the ZIPs that are kept."""
-    with papers_in(office.hub.data) as papers:
-        for kind in SLICE.jobs:
-            work_off(papers, kind)
-        return stored_bundles(papers.settings)
 
 
 def gold_keys(visitor: Visitor) -> list[str]:

@@ -14,9 +14,9 @@ from office.documents.operations import mark_paper_item
 from office.kit.changes import change
 from tests.hub.meeting.sentences import CLERK
 from tests.office.paperwork.issuing import issue_paper
-from tests.office.proceedings.test_preparation import said
+from tests.office.proceedings.preparation_helpers import said
 from tests.office.secretariat import read_pdf
-from tests.office.session.groups.test_views import PAGE, discussed, planned
+from tests.office.session.groups.helpers import PAGE, discussed, planned
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 FIRST, SECOND = (f"/office/papers/group-minutes/1:{room}:g" for room in ("to1", "to2"))

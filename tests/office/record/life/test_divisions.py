@@ -5,7 +5,7 @@ import pytest
 from office.documents.compare.clauses import Place
 from office.library.reading.acts import read_act
 from office.library.sections import split_sections
-from tests.office.supervision.life.test_library import OLD, add, confirm, library, load
+from tests.office.supervision.life.library_helpers import OLD, add, confirm, library, load
 
 __all__ = ["library"]
 

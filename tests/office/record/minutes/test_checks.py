@@ -12,7 +12,7 @@ from office.record.minutes.checks import JournalCheck
 from office.record.minutes.rules import Entry, ManualEdit, apply_edits
 from tests.office.record.minutes import desk
 from tests.office.record.minutes.desk import MINUTES, SUBMIT, WORD, key_of, page, write
-from tests.office.record.minutes.test_views import in_word
+from tests.office.record.minutes.views_helpers import in_word
 
 VOTE = "Lúc 08 giờ, HĐND biểu quyết về “Mức thu học phí”; có mặt 6/6 đại biểu."
 LINES = {

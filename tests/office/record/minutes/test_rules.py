@@ -11,8 +11,6 @@ from office.kit.changes import change
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx
 from office.official.word.round_trip import returned_in
-from office.paperwork.file_changes import body_changes
-from office.paperwork.word import ChosenChanges
 from office.record.drafting import DraftLine, Wording
 from office.record.minutes import margin_notes, operations, paper, word
 from office.record.minutes.handouts import record_export
@@ -31,6 +29,7 @@ from office.record.minutes.settings_views import PATH, spelled, stored_form
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.record.records import everything
 from tests.office.record.accounts import account_of
+from tests.office.record.minutes.rules_helpers import minutes, taken_back
 
 COUNT = DraftLine(key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True)
 
@@ -73,25 +72,6 @@ def test_a_change_outlives_its_line():
 
 def test_pasted_text_becomes_one_paragraph():
     assert tidy(" Ho\u0323p\0\r\n\tkín 5\u00a0% ") == "Họp kín 5\u00a0%"
-
-
-def minutes(office_db, account):
-    with office_db.connect() as connection:
-        return minutes_of(connection, account, "vi")
-
-
-def changes_in(connection, target, returned):
-    official = target.load(connection)
-    return body_changes(official.blocks, target.prepare(connection, returned))
-
-
-def taken_back(office_db, account, returned):
-    """Take what a file's preview proposes, and return how many changes that is."""
-    target = word.MinutesTarget(account, "vi", reason="Word")
-    with change(office_db, THE_HUB, 1) as tx:
-        own = [it for it in changes_in(tx.connection, target, returned) if it.source != "here"]
-        target.store(tx, ChosenChanges(own, [], "", ""))
-    return len(own)
 
 
 @pytest.mark.parametrize("has_origin", [True, False])

@@ -1,10 +1,8 @@
 """From the growing draft to issued minutes and their correction, through a real hub."""
 
 import getpass
-import io
 from datetime import timedelta
 
-import docx
 import pytest
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -46,6 +44,7 @@ from tests.office.record.minutes.desk import (
     until_worked,
     write,
 )
+from tests.office.record.minutes.views_helpers import in_word
 from tests.office.secretariat import ONE, read_pdf
 from tests.office.signing.signed import signed_and_issued
 
@@ -59,15 +58,6 @@ def rows(papers, table):
 
 def issue_last(papers):
     signed_and_issued(papers.office, papers.settings, rows(papers, outgoing)[-1].id)
-
-
-def in_word(content, old, new):
-    file, saved = docx.Document(io.BytesIO(content)), io.BytesIO()
-    for run in (run for paragraph in file.paragraphs for run in paragraph.runs):
-        if old in run.text:
-            run.text = run.text.replace(old, new)
-    file.save(saved)
-    return saved.getvalue()
 
 
 def test_a_running_sitting_is_edited_beside_its_journal(office, papers):

@@ -26,10 +26,10 @@ from tests.hub.auth.hall import THE_HUB
 from tests.hub.record.records import everything
 from tests.machine import needs
 from tests.office.official.papers import pages_of, png, preflight
-from tests.office.official.test_word import saved
+from tests.office.official.word_helpers import saved
 from tests.office.record.accounts import account_of
 from tests.office.record.minutes.desk import MINUTES, MORNING, WORD, page, secretary_of
-from tests.office.record.minutes.test_rules import changes_in, minutes, taken_back
+from tests.office.record.minutes.rules_helpers import changes_in, minutes, taken_back
 
 pytestmark = pytest.mark.timeout(240)
 

@@ -1,29 +1,22 @@
 """Hearing a sitting again in a real browser: played from any moment, fit to be seen everywhere."""
 
 import re
-from collections.abc import Callable
-from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
+from playwright.sync_api import Browser, Page
 
-from hub.auth.service import Door
 from hub.meeting.media.clips import Problem, Step
 from hub.meeting.sitting.session import Plan
 from media.clips.workspace import Workspace
-from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import items, people, plan
-from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
 from tests.media.clips.tones import Recording, tone
+from tests.office.record.recordings.in_browser_helpers import kept_in, look_at, page_in
 from tests.office.record.recordings.recorded import HALL_TONE, held, recorded
-from tests.office.record.recordings.test_views import B1, clips, make, until
+from tests.office.record.recordings.views_helpers import B1, clips, make, until
 from tests.office.secretariat import ONE, Secretariat
-from tests.office.test_in_browser import GOLD, SMALL
-from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
-ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("tablet", "dark", "vi"), ("phone", "dark", "en")]
 LONG = "Nguyễn Hoàng Phương Thảo Nguyên Công Tằng Tôn Nữ Thị"
 ITEM = (
@@ -39,33 +32,6 @@ def long_names() -> Plan:
     )  # fmt: skip
     titled = tuple(replace(one, title=ITEM) if one.id == "2" else one for one in items())
     return plan(people=named, items=titled)
-
-
-def page_in(browser: Browser, office: Secretariat, *look: str) -> tuple[BrowserContext, Page]:
-    size, theme, language = look
-    width, height = SIZES[size]
-    context = browser.new_context(
-        base_url=office.hub.url, viewport={"width": width, "height": height}
-    )
-    context.set_default_timeout(PATIENCE_MS)
-    cookies = office.hub.cookies("C1", Door.DESK, f"C1-{size}")
-    cookies |= {"nt-theme": theme, "nt-language": language}
-    context.add_cookies(
-        [{"name": key, "value": value, "url": office.hub.url} for key, value in cookies.items()]
-    )
-    return context, context.new_page()
-
-
-def kept_in(complaints: list[str]) -> Callable[[ConsoleMessage], None]:
-    return lambda said: complaints.append(said.text)
-
-
-def look_at(page: Page, name: str) -> None:
-    pictured_now(page, ARTEFACTS / f"{name}.png", full_page=True)
-    assert faults(page) == [], name
-    assert page.evaluate(SIDEWAYS) <= 0, name
-    assert page.evaluate(SMALL) == [], name
-    assert page.evaluate(GOLD) <= 1, name
 
 
 def test_any_speech_is_heard_and_seen_again_on_every_screen(

@@ -2,45 +2,25 @@
 
 import re
 from datetime import date
-from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
 
 from db.engine import write
 from hub.auth.service import DAY, Door
 from hub.meeting.media.clips import ASKED, MADE
-from office.kit.changes import change
 from office.kit.jobs import enqueue
-from office.outgoing.tables import outgoing
 from office.record.recordings.retention import EXPIRE, TRASH
 from office.record.recordings.storage import RecordingFolder
 from office.record.recordings.tables import deletions
 from tests.hub.auth.hall import ADMIN, CLERK
-from tests.office.backoffice import THE_HUB
 from tests.office.documents.papers import papers_in
 from tests.office.record.recordings.recorded import LASTS, held
+from tests.office.record.recordings.retention_helpers import add_minutes, record
 from tests.office.registers.desk import read
 from tests.office.secretariat import ONE
 from tests.office.submissions.jobs import run_jobs
 
 PATH, PERIOD = "/office/recordings", "/office/recordings/period"
-
-
-def record(house, until: float = LASTS) -> Path:
-    """Hold a sitting today, and return the folder of its recording."""
-    clock = SimpleNamespace(now=lambda: house.now)
-    held(SimpleNamespace(clock=clock, engine=house.doors.engine, doors=house.doors), until=until)
-    folder = house.doors.settings.recordings_dir / "1" / "B1"
-    folder.mkdir(parents=True)
-    (folder / "voice-1.opus").write_bytes(b"sound")
-    return folder
-
-
-def add_minutes(house, subject: str = "minutes:1", state: str = "issued") -> None:
-    texts = dict.fromkeys(("title", "place", "link", "head", "owner"), "") | {"series": "minutes"}
-    with change(house.office, THE_HUB, house.now) as tx:
-        tx.insert(outgoing, subject=subject, state=state, recipients=[], submitted_at=0, **texts)
 
 
 def send(house, person: str, action: str, **fields: str):

@@ -5,17 +5,13 @@ import os
 import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable
-from pathlib import Path
 
 import pytest
 from lxml import html
 
 from hub.auth.audit import AuditAction
 from office.documents.tables import paper_items
-from tests.hub.forked import run_command
-from tests.media.clips.tones import Recording, heard
+from tests.media.clips.tones import heard
 from tests.office.documents.papers import papers_in
 from tests.office.record.recordings.recorded import (
     FIRST,
@@ -25,33 +21,11 @@ from tests.office.record.recordings.recorded import (
     held,
     recorded,
 )
+from tests.office.record.recordings.views_helpers import B1, PAGE, clips, make, until
 from tests.office.secretariat import ONE, Secretariat, Visitor
 
 pytestmark = pytest.mark.timeout(120)
-PAGE = f"{ONE}/recordings"
-B1 = f"{PAGE}/B1"
 TONES = (FIRST, SECOND_TONE, HALL_TONE)
-
-
-def until(told: Callable[[], object], seconds: float = 90) -> None:
-    """Wait until something holds."""
-    deadline = time.monotonic() + seconds
-    while not told():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
-
-
-def make(office: Secretariat, *more: str) -> subprocess.CompletedProcess[str]:
-    return run_command(
-        "recordings", "make", "--data", office.hub.data, *more, **office.hub.environment
-    )
-
-
-def clips(recording: Recording) -> dict[str, Path]:
-    """Return the MP3 of each clip, in the order of the page."""
-    wanted = json.loads((recording.made / "plan.json").read_bytes())["wanted"]
-    names = [f"{one['subject']}-{one['of']}" for one in wanted]
-    return {name: recording.made / f"{name}.mp3" for name in names}
 
 
 def is_over(visitor: Visitor) -> bool:

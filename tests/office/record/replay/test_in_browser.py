@@ -13,10 +13,10 @@ from hub.meeting.state.presentation_state import Capacity
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.record.records import AGAINST, PRESENT, Recorded
 from tests.office.documents.papers import papers_in
+from tests.office.in_browser_helpers import context, look_at, signed_in
 from tests.office.record.archive.sessions import append_record
-from tests.office.record.replay.test_views import REPLAY
+from tests.office.record.replay.helpers import REPLAY
 from tests.office.secretariat import Secretariat
-from tests.office.test_in_browser import context, look_at, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]

@@ -43,9 +43,9 @@ from tests.hub.meeting.sentences import (
     plan,
 )
 from tests.office.documents.papers import papers_in
-from tests.office.secretariat import ONE, Secretariat, Visitor
+from tests.office.record.replay.helpers import REPLAY
+from tests.office.secretariat import Secretariat, Visitor
 
-REPLAY = f"{ONE}/replay"
 GROUPS = Item(id="9", title="Thảo luận tổ", kind=ItemKind.GROUP_DISCUSSION, sitting="B1")
 OPENED = (
     (CLERK, AddRoom(id="to1", name="Tổ 1", kind="group", presiding="A4", groups=("G5",))),

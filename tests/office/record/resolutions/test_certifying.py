@@ -13,7 +13,6 @@ from office.documents.pipeline import erase
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.changes import change
-from office.kit.files.content import read_stored_file
 from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.paperwork.signers import capacity_by_post, certifier
 from office.record.resolutions.tables import resolutions
@@ -24,6 +23,7 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import Recorded
 from tests.office.record.accounts import account_of
 from tests.office.record.resolutions import council
+from tests.office.record.resolutions.certifying_helpers import SIGNING, printed
 from tests.office.record.resolutions.council import (
     LIST,
     act,
@@ -36,7 +36,6 @@ from tests.office.record.resolutions.council import (
 from tests.office.secretariat import read_pdf
 
 pytestmark = pytest.mark.timeout(240)
-SIGNING = "Waits for certification"
 
 
 @pytest.mark.parametrize(
@@ -131,10 +130,6 @@ def test_a_communes_normative_resolution_has_no_heading_and_no_past_date(office,
     with papers.change() as tx:  # as a release without the choice stored it
         tx.connection.execute(resolutions.update().values(heading=None))
     assert "by0" in sheet(secretary, "roads")
-
-
-def printed(papers, paper):
-    return " ".join(read_pdf(read_stored_file(papers.settings, paper.pdf)).split())
 
 
 @pytest.mark.long

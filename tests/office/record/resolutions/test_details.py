@@ -1,49 +1,22 @@
 """A draft's title, recipients and effective date, as offices write them."""
 
-import io
 from datetime import date
 from pathlib import Path
 
-import docx
 import pytest
 
-from office.documents.rendering.layout import paragraphs_of
-from office.documents.rendering.pdf import open_pdf
-from office.documents.rendering.text_layer import lines_on
 from office.official.document import Annex, Official, Paragraph, Signer
 from office.official.files import official_docx, official_pdf, read_draft
 from office.record.resolutions.checks import date_checks, numbering_checks
 from office.record.resolutions.text.details import Details, details_in
 from office.record.resolutions.text.enacting_clause import add_enacting_text
-from office.record.resolutions.text.extraction import annexes_in, extract_draft, read_pages
+from office.record.resolutions.text.extraction import annexes_in, extract_draft
 from office.record.resolutions.text.pieces import Piece, parse_blocks
 from tests.office.record.resolutions.council import SESSION
-from tests.office.record.resolutions.test_text import pieces_of
+from tests.office.record.resolutions.details_helpers import BODY, TITLE, TO, pdf_blocks, word_draft
+from tests.office.record.resolutions.text_helpers import pieces_of
 
-TITLE = "Quy định mức thu học phí trong các cơ sở giáo dục công lập trên địa bàn tỉnh Nghệ An"
-BODY = ["Căn cứ Luật Giáo dục;", "Điều 1. Mức thu là 90.000 đồng."]
-TO = ["Chính phủ (để báo cáo)", "Thường trực Tỉnh ủy", "Lưu: VT"]
 VOTED = date(2026, 12, 29)
-
-
-def word_draft(*more):
-    word = docx.Document()
-    word.add_paragraph("NGHỊ QUYẾT\n" + TITLE.replace(" trên", "\ntrên")).alignment = 1
-    for line in (*BODY, *more):
-        word.add_paragraph(line)
-    left, right = word.add_table(1, 2).rows[0].cells
-    left.text, right.text = "Nơi nhận:", "CHỦ TỊCH\n\nLê An"
-    for name in TO:
-        left.add_paragraph(f"{name};", "List Bullet")
-    for line in ("PHỤ LỤC", "MỨC THU", "Mầm non: 120.000 đồng."):
-        word.add_paragraph(line)
-    word.save(content := io.BytesIO())
-    return content
-
-
-def pdf_blocks(content):
-    with open_pdf(io.BytesIO(content)) as pdf:
-        return read_pages([paragraphs_of(lines_on(page), *page.get_size()) for page in pdf])
 
 
 def test_titles_are_read():

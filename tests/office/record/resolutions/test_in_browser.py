@@ -4,9 +4,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from tests.office.in_browser_helpers import context, look_at, signed_in
 from tests.office.record.resolutions import council
 from tests.office.record.resolutions.council import LIST, page_of
-from tests.office.test_in_browser import context, look_at, signed_in
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]

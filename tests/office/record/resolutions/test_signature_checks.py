@@ -19,9 +19,9 @@ from office.record.loader import account_in
 from office.record.resolutions.sync import WATCH, follow
 from office.record.resolutions.tables import resolutions, texts
 from tests.office.record.resolutions import council
+from tests.office.record.resolutions.certifying_helpers import SIGNING, printed
 from tests.office.record.resolutions.council import act, page_of, settled, sheet, stages
-from tests.office.record.resolutions.test_certifying import SIGNING, printed
-from tests.office.record.resolutions.test_details import TITLE, TO, word_draft
+from tests.office.record.resolutions.details_helpers import TITLE, TO, word_draft
 from tests.office.registers.desk import open_paper
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]

@@ -14,7 +14,7 @@ from office.outgoing import operations
 from office.outgoing.series import RESOLUTION
 from office.outgoing.tables import outgoing
 from office.record.resolutions.store import HUB, get_or_create_resolution, store_text
-from tests.hub.meeting.votes.test_effective_results import ON_FEES, WHY, Council
+from tests.hub.meeting.votes.effective_results_helpers import ON_FEES, WHY, Council
 
 CLOSING = CloseSitting(sitting="B1"), CloseSession()
 

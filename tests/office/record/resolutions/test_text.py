@@ -14,16 +14,13 @@ from office.record.resolutions.text.extraction import annexes_in, extract_draft,
 from office.record.resolutions.text.final_text import Edit, Matter, revise_draft
 from office.record.resolutions.text.pieces import parse_blocks
 from tests.office.record.resolutions.council import DRAFT, SESSION
+from tests.office.record.resolutions.text_helpers import pieces_of
 
 ADOPTED, EFFECTIVE = date(2026, 12, 10), date(2027, 1, 5)
 PASSED = (
     "Nghị quyết này đã được Hội đồng nhân dân tỉnh Nghệ An khóa XVIII, kỳ họp thứ 31 "
     "thông qua ngày 10 tháng 12 năm 2026"
 )
-
-
-def pieces_of(text):
-    return extract_draft(parse_blocks(text))[1]
 
 
 def amended(*amendments, draft=DRAFT, edits=()):

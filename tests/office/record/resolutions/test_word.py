@@ -28,8 +28,8 @@ from office.record.resolutions.text.pieces import Piece, parse_blocks
 from office.record.resolutions.text.word_edits import edits_from, require_same_people
 from tests.office.paperwork import in_word
 from tests.office.record.resolutions import council
+from tests.office.record.resolutions.certifying_helpers import SIGNING, printed
 from tests.office.record.resolutions.council import page_of, settled, sheet
-from tests.office.record.resolutions.test_certifying import SIGNING, printed
 from tests.office.signing.signed import signed_and_issued
 
 pytestmark = pytest.mark.timeout(240)

@@ -7,9 +7,9 @@ from playwright.sync_api import Browser, expect
 
 from office.record.drafting.lines import SpeechText
 from tests.media.clips.tones import Recording
+from tests.office.record.recordings.in_browser_helpers import kept_in, look_at, page_in
 from tests.office.record.recordings.recorded import held
-from tests.office.record.recordings.test_in_browser import kept_in, look_at, page_in
-from tests.office.record.recordings.test_views import B1, make, until
+from tests.office.record.recordings.views_helpers import B1, make, until
 from tests.office.record.transcripts.heard import PAGE, said, speeches, work
 from tests.office.record.transcripts.reciting import SENTENCE, UNSURE, spoken
 from tests.office.secretariat import Secretariat

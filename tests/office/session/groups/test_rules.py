@@ -15,7 +15,7 @@ from hub.meeting.state.meeting import Room
 from office.session.groups import rules
 from tests.hub.meeting.pieces import HALL_ROOM, REMOTE_ROOM
 from tests.hub.meeting.sentences import CLERK, Sitting85, people, plan
-from tests.hub.meeting.sitting.test_discussion import ONE, TWO, Groups
+from tests.hub.meeting.sitting.discussion_helpers import ONE, TWO, Groups
 
 
 def world(rooms: int, **changes: object) -> Sitting85:

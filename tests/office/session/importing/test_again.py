@@ -12,7 +12,7 @@ from office.session.importing.placement import is_same
 from office.session.importing.state import ImportState, read, with_doubts
 from office.session.matching.rules import Doubt
 from tests.hub.meeting.sentences import plan
-from tests.office.session.importing.test_rules import stored
+from tests.office.session.importing.rules_helpers import stored
 
 THIRD = Session(name="Kỳ họp thứ 3", council="HĐND tỉnh Mẫu", term="X (2021-2026)", number="3")
 

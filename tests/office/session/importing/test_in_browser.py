@@ -5,15 +5,11 @@ from playwright.sync_api import Browser, Page
 
 from hub.meeting.kinds import Mark
 from tests.hub.meeting.sentences import plan
+from tests.office.in_browser_helpers import LOOKS, look_at, signed_in
 from tests.office.secretariat import Secretariat
-from tests.office.test_in_browser import LOOKS, look_at, signed_in
+from tests.office.session.importing.in_browser_helpers import press
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
-
-
-def press(page: Page, key: str) -> None:
-    with page.expect_navigation():
-        page.locator(key).first.click()
 
 
 def tries_sample(page: Page) -> None:

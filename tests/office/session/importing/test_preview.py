@@ -8,7 +8,7 @@ from office.session.importing.state import MOST_FILES
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.office.secretariat import Secretariat
 from tests.office.session.importing.lists import LIST, PROGRAMME, UNSURE, Preview
-from tests.office.session.importing.test_views import session_file
+from tests.office.session.importing.views_helpers import session_file
 
 TWO = "/office/sessions/2"
 

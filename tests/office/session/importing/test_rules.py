@@ -4,12 +4,10 @@ import pytest
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from hub.meeting.base import Stamp
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
-from hub.meeting.sitting.session import Plan, SessionPlanned
-from hub.meeting.state.meeting import Item, Meeting, Room, Seat, SeatPlan
+from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan
 from office.session.importing.by_hand import parse_plan_form
 from office.session.importing.differences import differences
 from office.session.importing.rules import (
@@ -21,6 +19,7 @@ from office.session.importing.rules import (
 )
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
+from tests.office.session.importing.rules_helpers import stored
 
 NONE: frozenset[Role] = frozenset()
 FORM = {
@@ -30,10 +29,6 @@ FORM = {
     "starts": "2026-12-30",
     "ends": "2027-01-01",
 }
-
-
-def stored(planned: Plan) -> Meeting:
-    return SessionPlanned(plan=planned).apply(Meeting(), Stamp(1, 1, "hub"))
 
 
 BEFORE = stored(plan(settings=Settings(first_speech=99)))

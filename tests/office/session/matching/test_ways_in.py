@@ -10,7 +10,7 @@ import pytest
 from tests.machine import needs
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, stopped
 from tests.office.secretariat import ONE, Secretariat
-from tests.office.session.importing.test_views import handed_in, session_file
+from tests.office.session.importing.views_helpers import handed_in, session_file
 from tests.pace import PATIENCE
 
 FIRST = session_file(delegates=[{"name": name} for name in ("Lê Thị Bưởi", "Trần Văn Cương")])

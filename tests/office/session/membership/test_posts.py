@@ -23,7 +23,7 @@ from office.session.membership.plans import with_roster
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.roster.lists import ROSTER, submit
-from tests.office.session.membership.test_sessions import by_hand
+from tests.office.session.membership.helpers import by_hand
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

@@ -9,7 +9,7 @@ from office.session.membership.reader import read_list
 from office.session.membership.rules import merge_list
 from office.session.reading.commands import plan_of
 from tests.office.session.reading.office_files import real
-from tests.office.session.reading.test_trial_files import SAME
+from tests.office.session.reading.trial_files_helpers import SAME
 
 
 @pytest.mark.parametrize(

@@ -17,29 +17,11 @@ from nghitruong.__main__ import main
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.office.roster.lists import FIRST, ROSTER, SECOND, import_list, serving, submit
 from tests.office.session.importing.lists import PROGRAMME, Preview
+from tests.office.session.membership.helpers import by_hand, clerk, voters
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
-
-def voters(meeting):
-    return {person.id: person for person in meeting.people.values() if person.mandate}
-
-
-def by_hand(clerk, day):
-    clerk.open("/office/import")
-    return clerk.fill_in(
-        "/office/sessions", name=f"Kỳ họp {day}", council="HĐND", starts=day, ends=day
-    )
-
-
-@pytest.fixture
-def clerk(office):
-    staff = tuple(one for one in people() if not one.mandate and Role.CLERK in one.roles)
-    clerk = office.opens(plan(people=staff, presiding=None)).visitor(CLERK)
-    import_list(clerk, FIRST)
-    # This session follows the roster a moment later, which would outdate an import's preview.
-    wait_until(lambda: voters(office.meeting(1)), PATIENCE)
-    return clerk
+__all__ = ["clerk"]
 
 
 def test_a_planned_session_takes_the_roster_of_its_day_and_follows_its_changes(office, clerk):

@@ -8,7 +8,7 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import SECRET_CHOICES, Recorded
 from tests.office.record.archive.sessions import Held, stored
 from tests.office.secretariat import Secretariat
-from tests.office.session.paper.test_views import PAPER, printed
+from tests.office.session.paper.views_helpers import PAPER, printed
 
 
 @pytest.mark.slow

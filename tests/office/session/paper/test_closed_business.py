@@ -20,7 +20,7 @@ from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.office.record.accounts import account_of_rows
 from tests.office.secretariat import ONE, read_pdf
-from tests.office.session.questioning.test_views import PROMISED, answered
+from tests.office.session.questioning.helpers import PROMISED, answered
 
 MARK = "HỌP KÍN"
 

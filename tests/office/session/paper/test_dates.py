@@ -4,22 +4,14 @@ import io
 import re
 import time
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, timedelta
 
 import pytest
 from docx import Document
 
-from hub.meeting.base import SECOND
-from hub.meeting.rules.day_count import HALL_ZONE
-from office.official.document import Printout
 from office.official.files import official_docx, official_pdf
-from office.session.paper.sheets import KEYS, PrintRequest, sheet
-from office.session.questioning.paper import paper
-from office.session.questioning.promise_results import PromiseResults
-from tests.hub.meeting.sentences import Sitting85
 from tests.office.secretariat import read_pdf
-
-SIX = datetime(2027, 3, 10, 6, 0, tzinfo=HALL_ZONE)  # in London it is still the ninth
+from tests.office.session.paper.dates_helpers import SIX, papers
 
 
 @pytest.fixture(params=["UTC", "America/Los_Angeles", "Asia/Ho_Chi_Minh"], autouse=True)
@@ -30,15 +22,6 @@ def zone(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Ite
         time.tzset()
         yield
     time.tzset()
-
-
-def papers() -> list[Printout]:
-    """Return every paper of a session, printed at six in the morning."""
-    now, digest = int(SIX.timestamp()) * SECOND, "0" * 64
-    asked = PrintRequest(
-        meeting=Sitting85().meeting, language="vi", now=now, digest=digest, copies=2
-    )
-    return [*(sheet(key, asked) for key in KEYS), paper(asked, PromiseResults())]
 
 
 def test_a_paper_printed_before_seven_is_of_today() -> None:

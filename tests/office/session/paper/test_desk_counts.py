@@ -9,7 +9,7 @@ from hub.auth.audit import ActingUser, AuditAction
 from office.kit.fingerprints import new_form_id
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.secretariat import Secretariat, read_pdf
-from tests.office.session.paper.test_sheet_counts import COUNTS, FIGURES, current, rated
+from tests.office.session.paper.sheet_counts_helpers import COUNTS, FIGURES, current, rated
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 WHOLE = json.dumps({name: int(figure) for name, figure in FIGURES.items()})

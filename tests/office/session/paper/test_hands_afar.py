@@ -6,7 +6,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from tests.hub.meeting.sentences import CLERK
 from tests.office.secretariat import Secretariat
-from tests.office.session.paper.test_views import COUNTS, opened, vote_of
+from tests.office.session.paper.views_helpers import COUNTS, opened, vote_of
 
 
 def hand(meeting: Meeting) -> CastBallot:

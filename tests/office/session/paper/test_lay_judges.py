@@ -8,10 +8,10 @@ from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from tests.hub.meeting.personnel.test_lay_judges import COURT, NAMES
+from tests.hub.meeting.personnel.helpers import COURT, NAMES
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.secretariat import read_pdf
-from tests.office.session.paper.test_sheet_counts import (
+from tests.office.session.paper.sheet_counts_helpers import (
     COUNTS,
     MEMBERS,
     PAPER,

@@ -4,28 +4,14 @@ import pytest
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
-from hub.meeting.votes.vote_results import DeclareResult
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.kit.notices.tables import notice
 from office.session.paper.misjudged import CHECK, NOTICE
-from tests.hub.meeting.personnel.ratings import prepared_under_repealed_rule, rating
-from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
+from tests.hub.meeting.personnel.ratings import prepared_under_repealed_rule
+from tests.hub.meeting.sentences import CLERK, SECRETARY
 from tests.office.secretariat import ONE
-from tests.office.session.paper.test_sheet_counts import current, rated
-
-
-def declared(low):
-    lines = (rating(78 - low, 0, low), rating(78, 0, 0), rating(78, 0, 0))
-    papers = {"issued": 80, "returned": 78, "valid": 78, "invalid": 0, "lines": lines}
-    return [
-        *rated(),
-        (CLERK, lambda meeting: EnterSheets(vote=current(meeting), **papers)),
-        (SECRETARY, lambda meeting: EnterSheets(vote=current(meeting), **papers)),
-        (SECRETARY, lambda meeting: ConfirmSheets(vote=current(meeting))),
-        (CHAIR, lambda meeting: DeclareResult(vote=current(meeting))),
-    ]
+from tests.office.session.paper.misjudged_helpers import declared
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from hub.meeting.votes.series import TakeOut
 from office.official.document import Paragraph, Printout, Table
 from office.official.files import official_docx, official_pdf
 from office.session.paper.sheets import PrintRequest, sheet
-from tests.hub.meeting.agenda.test_agenda_versions import WHY, Agenda
+from tests.hub.meeting.agenda.agenda_versions_helpers import WHY, Agenda
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.serial import LIST, Series
 from tests.hub.meeting.voting import Voting

@@ -23,7 +23,7 @@ from office.official.document import (
 from office.official.files import official_docx, official_pdf
 from tests.machine import require
 from tests.office.secretariat import read_pdf
-from tests.office.session.paper.test_dates import papers
+from tests.office.session.paper.dates_helpers import papers
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
 

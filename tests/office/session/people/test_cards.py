@@ -1,7 +1,6 @@
 """Cards on paper: what stands on them lets in, what stood on the earlier ones does not."""
 
 import io
-import re
 import subprocess
 
 import pytest
@@ -27,6 +26,7 @@ from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
 from tests.machine import needs
 from tests.office.secretariat import ONE, Secretariat, Visitor, read_pdf
+from tests.office.session.people.helpers import pin_on
 
 pytestmark = pytest.mark.timeout(60)
 PAGE, ISSUE = f"{ONE}/people", f"{ONE}/cards/issue"
@@ -55,12 +55,6 @@ def issue(visitor: Visitor, *chosen: str, what: str = "both") -> bytes:
         answer = visitor.fill_in(ISSUE)
     assert answer.headers["content-type"] == "application/pdf", visitor.refusal()
     return answer.content
-
-
-def pin_on(pdf: bytes) -> str:
-    found = re.findall(r"\b(\d{6})\b", read_pdf(pdf, "-layout"))
-    assert len(found) == 1
-    return str(found[0])
 
 
 def comes_in(office: Secretariat, person: str, pin: str) -> str:

@@ -11,12 +11,11 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 
-from hub.catalogue import LANGUAGES
 from office.kit.tables import cells
-from office.kit.tables.messages import format_location, format_problem
-from office.session.reading import Reading, read_session
+from office.session.reading import read_session
 from office.session.reading.draft import TABLES
 from office.session.reading.headings import SCHEMA
+from tests.office.session.reading.fuzz_helpers import sound
 from tests.office.session.reading.office_files import AGENDA, DELEGATES, session, workbook
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
@@ -39,14 +38,6 @@ values = st.recursive(
 )
 FIELDS = sorted({field for table in SCHEMA.tables.values() for field in table.columns} | {"parent"})
 records = st.dictionaries(st.sampled_from(FIELDS), values, max_size=8)
-
-
-def sound(reading: Reading) -> None:
-    """Every problem can be said, and an unacceptable file has an error that says why."""
-    for problem in reading.problems:
-        for language in LANGUAGES:
-            assert format_problem(problem, language)
-            format_location(problem, language)
 
 
 @given(values | times)

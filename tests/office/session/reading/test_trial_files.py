@@ -5,14 +5,10 @@ import pytest
 from office.session.reading import Reading, read_session
 from office.session.reading.headings import SCHEMA
 from tests.office.session.reading.office_files import ROOT, asked, real, said
+from tests.office.session.reading.trial_files_helpers import SAME
 from tests.office.session.reading.typed import guests, schedule
 
 pytestmark = pytest.mark.no_cover
-SAME = """5000-bordered-empty-rows chair-of-a-city-council day-headings-between-items day-in-words
-day-on-first-row-only day-written-in-buoi group-by-name guests-below-delegates guests-without-role
-hours-from-to hours-under-thoi-gian letterhead-date name-heading-over-two-columns names-in-vni
-old-hidden-copy-first one-item-without-number one-sheet-per-group signatures-below-list
-strict-open-xml template-example-typed-over two-row-headings unit-headings-in-list"""
 
 
 def read(name: str) -> Reading:

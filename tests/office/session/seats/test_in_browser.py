@@ -5,8 +5,8 @@ from playwright.sync_api import Browser
 
 from hub.meeting.state.meeting import Seat, SeatPlan
 from tests.hub.meeting.sentences import CLERK, plan
+from tests.office.in_browser_helpers import signed_in
 from tests.office.secretariat import ONE, Secretariat
-from tests.office.test_in_browser import signed_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

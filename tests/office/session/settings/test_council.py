@@ -11,8 +11,8 @@ from office.session.settings.rule_set import RuleSet
 from office.session.settings.scopes import COUNCIL_PATH
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.secretariat import ONE
-from tests.office.session.importing.test_views import handed_in, session_file
-from tests.office.session.settings.test_views import OWN_CITATION, OWN_RULE, PAGE, SAT
+from tests.office.session.importing.views_helpers import handed_in, session_file
+from tests.office.session.settings.helpers import OWN_CITATION, OWN_RULE, PAGE, SAT
 from tests.servers import wait_until
 
 

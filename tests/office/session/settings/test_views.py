@@ -6,24 +6,11 @@ from hub.auth.audit import AuditAction
 from hub.catalogue import LANGUAGES, catalogue
 from hub.meeting.rules.setting_table import TABLE
 from hub.meeting.rules.thresholds import rules_of
-from hub.meeting.sitting.session import OpenSitting
 from office.session.settings.rules import GROUPS
 from office.session.settings.views import INSTALLATION
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.secretariat import ONE, Secretariat
-
-PAGE, CHANGE = f"{ONE}/settings", f"{ONE}/settings/change"
-SAT = (CHAIR, OpenSitting(sitting="B1"))
-OWN_RULE = {
-    "rule": "",
-    "name": "Ba phần tư tổng số",
-    "reached": "at_least",
-    "numerator": "3",
-    "denominator": "4",
-    "base": "total",
-    "effective_from": "2026-01-01",
-    "citation": "Quy chế làm việc, Điều 12",
-}
+from tests.office.session.settings.helpers import CHANGE, OWN_CITATION, OWN_RULE, PAGE, SAT
 
 
 def test_every_setting_stands_in_one_group() -> None:
@@ -144,13 +131,6 @@ def test_the_technician_sees_them_without_a_key(office: Secretariat) -> None:
     technician.open(PAGE)
     assert 'form="settings"' not in technician.page
     assert technician.browser.post(CHANGE).status_code == 403
-
-
-OWN_CITATION = {
-    "subject": "quorum_needed",
-    "text": "Điều 12 Quy chế làm việc",
-    "effective_from": "2025-11-01",
-}
 
 
 @pytest.mark.slow

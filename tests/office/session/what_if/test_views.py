@@ -8,7 +8,7 @@ from hub.meeting.rules.rule_book import ChangeRules
 from hub.meeting.state.vote_state import Rule
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.secretariat import ONE, Secretariat, Visitor
-from tests.office.session.what_if.test_rules import RATING, TRUST, VOTE
+from tests.office.session.what_if.helpers import RATING, TRUST, VOTE
 
 PAGE = f"{ONE}/settings"
 OWN = Rule(id="own-1", name="Ba phần tư", numerator=3, denominator=4, at_least=True, citation="QC")

@@ -3,9 +3,9 @@
 import pytest
 
 from nghitruong.demo.phone_service import SIGNED
+from tests.office.signing.in_browser_helpers import enter, look_at
 from tests.office.signing.mobile.phone import CITIZEN
 from tests.office.signing.papers import CHAIR, submitted
-from tests.office.signing.test_in_browser import enter, look_at
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long, pytest.mark.no_cover]

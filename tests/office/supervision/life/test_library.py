@@ -11,16 +11,12 @@ from office.kit.council import store as profile
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
 from office.kit.registry import implementations_of
-from office.library import review
-from office.library.acts import load_acts, resolve
-from office.library.adding import add_act
+from office.library.acts import resolve
 from office.library.own_dates import store_part_dates
-from office.library.reading.acts import ParsedAct
 from office.library.reading.citations import Citation
 from office.library.reading.part_dates import PartDate
 from office.library.reading.places import places_in
 from office.library.reading.relations import ProposedRelation
-from office.library.sections import Section
 from office.library.tables import passages
 from office.outgoing.hooks import TYPED_NUMBERS
 from office.record.life.issuers import former_territory, is_district
@@ -29,55 +25,25 @@ from office.record.life.tables import entered, link_passages, links
 from office.record.resolutions.tables import relations
 from office.supervision.life.slice import SLICE
 from office.supervision.store import resolutions_by_key
-from tests.office.supervision.life.test_views import recorded, send
-from tests.office.tasks.workshop import Workshop
+from tests.office.supervision.life.library_helpers import (
+    MERGED,
+    NEW,
+    OLD,
+    OURS,
+    add,
+    confirm,
+    library,
+    load,
+    press,
+)
+from tests.office.supervision.life.views_helpers import recorded, send
 
-OURS, MERGED = "Hội đồng nhân dân tỉnh Bắc Ninh", "Hội đồng nhân dân tỉnh Bắc Giang"
-OLD, NEW = "05/2020/NQ-HĐND", "09/2022/NQ-HĐND"
-TEXT = [
-    Section("1", ["Điều 1. Mức thu", "1. Xe đạp <b>.", "2. Xe máy.", "a) Ban đêm."]),
-    Section("2", ["Điều 2. Thi hành"]),
-    Section("1", ["Điều 1. Phạm vi", "1. Bến xe.", "2. Chợ."], annex=1),
-]
-
-
-@pytest.fixture
-def library(backoffice):
-    shop = Workshop(backoffice)
-    with shop.change() as tx:
-        profile.save(tx, level="province", name=OURS)
-    return shop
-
-
-def add(library, number, *made, issuer=OURS, checked=True, digest=None, **facts):
-    day = date(int(number.split("/")[1]), 7, 1) if number else None
-    parsed = ParsedAct("resolution", issuer, number, day, None, None, None, "Phí", TEXT, made, [])
-    with library.change() as tx:
-        key, _ = add_act(tx, replace(parsed, **facts), "a.txt", digest)
-        if checked:
-            review.confirm_acts(tx, [int(key[1:])])
-    return key
+__all__ = ["library"]
 
 
 def cite(kind, issuer="", part="", **days):
     citation = Citation(0, 0, "resolution", OLD, 2020, issuer=issuer)
     return ProposedRelation(kind, citation, "Lời bãi bỏ", part, places_in(part), **days)
-
-
-def confirm(library):
-    with library.change() as tx:
-        return review.confirm_relations(tx, range(10))
-
-
-def load(library, key, day="2024-01-01"):
-    with library.house.office.connect() as connection:
-        return load_acts(connection, [key], date.fromisoformat(day))[key]
-
-
-def press(library, key, button):
-    clerk = library.house.clerk
-    clerk.open(f"{LIBRARY}/{key}")
-    clerk.follow(clerk.send(f"{LIFE}/acts?{button}"))
 
 
 @pytest.mark.both_databases

@@ -1,8 +1,8 @@
 """The filter of the library's list."""
 
 from office.supervision.life.lists import matching_keys
-from tests.office.supervision.life.test_library import add
-from tests.office.supervision.life.test_library import library as library
+from tests.office.supervision.life.library_helpers import add
+from tests.office.supervision.life.library_helpers import library as library
 
 
 def test_numbers_and_abbreviations_are_found_as_people_type_them(library):

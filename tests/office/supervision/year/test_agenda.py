@@ -19,9 +19,10 @@ from office.supervision.tables import supervisions
 from tests.hub.meeting.sentences import CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.ledger import hall
-from tests.office.ledger.followup.test_report import plan_meeting
+from tests.office.ledger.followup.helpers import plan_meeting
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.year.test_pages import PATH, WATER, decide, propose
+from tests.office.supervision.helpers import PATH
+from tests.office.supervision.year.helpers import WATER, decide, propose
 
 COUNCIL = f"{PATH}/programmes/2100/council"
 DAYS = {"first_day": "1/3/2100", "last_day": "1/6/2100"}

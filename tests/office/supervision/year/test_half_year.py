@@ -21,16 +21,8 @@ from tests.hub.auth.hall import CLERK, SON, THE_HUB
 from tests.office.legal_review import samples
 from tests.office.paperwork.issuing import annul_paper, issue_paper, submit_paper
 from tests.office.secretariat import read_pdf
-from tests.office.supervision.test_pages import (
-    CONCLUDED,
-    CONCLUSION,
-    ONE,
-    PATH,
-    numbering,
-    said,
-    send,
-)
-from tests.office.supervision.year.test_pages import COUNCIL, STANDING, WATER, YEAR, decide, propose
+from tests.office.supervision.helpers import CONCLUDED, CONCLUSION, ONE, PATH, numbering, said, send
+from tests.office.supervision.year.helpers import COUNCIL, STANDING, WATER, YEAR, decide, propose
 from tests.office.tasks.workshop import Workshop
 from tests.office.written_questions.asking import Asking
 

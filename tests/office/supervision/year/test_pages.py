@@ -16,7 +16,7 @@ from office.tasks.tables import tasks
 from tests.hub.auth.hall import HA, SON
 from tests.office.draft_board.council import Council
 from tests.office.paperwork.issuing import issue_paper
-from tests.office.supervision.test_pages import (
+from tests.office.supervision.helpers import (
     CONCLUDED,
     CONCLUSION,
     NOTICE,
@@ -28,29 +28,17 @@ from tests.office.supervision.test_pages import (
     said,
     send,
 )
+from tests.office.supervision.year.helpers import (
+    COUNCIL,
+    OWN,
+    STANDING,
+    TYPED,
+    WATER,
+    YEAR,
+    decide,
+    propose,
+)
 from tests.office.tasks.workshop import Workshop
-
-YEAR = f"{PATH}/programmes/2027"
-COUNCIL, STANDING, OWN = f"{YEAR}/council", f"{YEAR}/standing", "/my/supervision"
-WATER = "Cấp nước sạch nông thôn"
-TYPED = {
-    "title": WATER,
-    "first_day": "1/3/2027",
-    "last_day": "30/6/2027",
-    "reason": "Cử tri nêu | nhiều lần.",
-    "bodies": "- so xay dung",
-}
-
-
-def propose(visitor, path, **more):
-    visitor.open(f"{path}/new")
-    proposer = {"proposer": "Ủy ban MTTQ"} if 'name="proposer"' in visitor.page else {}
-    return visitor.fill_in(f"{path}/new", **TYPED | proposer | more)
-
-
-def decide(visitor, path, id, state="accepted", **more):
-    visitor.open(path)
-    return visitor.fill_in(f"{path}/proposals/{id}/decide", state=state, **more)
 
 
 @pytest.mark.both_databases

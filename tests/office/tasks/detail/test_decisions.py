@@ -10,9 +10,9 @@ from office.tasks.giving.secrecy import forget
 from office.tasks.passages import Origin
 from office.tasks.tables import extensions, helpers, reports
 from tests.hub.auth.hall import CLERK, HA, SON
+from tests.office.tasks.detail.helpers import ONE, fill
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL
 
-ONE = "/office/tasks/1"
 PROMISED = Origin(source="promise", subject="promise:1:7", source_title="Lời hứa")
 
 
@@ -22,14 +22,6 @@ def gold(visitor) -> list[str]:
 
 def press(visitor, step: str) -> None:
     visitor.follow(visitor.send(f"{ONE}/decide/{step}"))
-
-
-def fill(visitor, step: str, **typed):
-    visitor.open(f"{ONE}/decide/{step}")
-    answer = visitor.fill_in(f"{ONE}/decide/{step}", **typed)
-    if answer.status_code == 303:
-        visitor.follow(answer)
-    return answer.status_code
 
 
 def ask_for(shop, days: int) -> None:

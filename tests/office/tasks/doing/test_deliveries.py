@@ -8,7 +8,7 @@ from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
 from tests.hub.auth.hall import SON
 from tests.office.outgoing.papers import issued
-from tests.office.tasks.doing.test_links import POWER, deliver, smtp
+from tests.office.tasks.doing.helpers import POWER, deliver, smtp
 
 __all__ = ["smtp"]
 

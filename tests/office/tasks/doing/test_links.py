@@ -1,46 +1,22 @@
 """A body without an account works on a link, with a real mail server on this machine."""
 
-import re
 from urllib.parse import urlencode
 
 import pytest
-from msgspec.structs import replace
 
 from hub.auth.service import DAY
 from hub.errors import UserError
-from office.kit.jobs import Job
 from office.kit.rights.bodies import Body
 from office.tasks import operations
-from office.tasks.doing.mail import MAIL_AGAIN
 from office.tasks.doing.tables import mails
 from office.tasks.passages import Origin
 from office.tasks.tables import reports
-from office.units.addresses import remember_address
 from tests.failures import expects_error
 from tests.office.kit.files.sending import PDF
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS
+from tests.office.tasks.doing.helpers import POWER, deliver, link_in, smtp
 
-POWER = Body("Công ty Điện lực")
-
-
-@pytest.fixture
-def smtp(shop):
-    with shop.change() as tx:
-        remember_address(tx, POWER.body, ADDRESS)
-    with MailServer() as server:
-        yield server
-
-
-def deliver(shop, smtp, days: int = 0) -> list[str]:
-    settings = replace(smtp.settings, origins=(shop.house.origin,), tls=False)
-    blank = {"id": 0, "args": {}, "owner": None, "done": 0, "progress": lambda *_: None}
-    now = shop.house.now + days * DAY
-    MAIL_AGAIN.run(Job(**blank, now=now, office=shop.house.office, settings=settings))
-    return [one.get_content() for one in smtp.mails]
-
-
-def link_in(words: str) -> str:
-    return re.search(r"/task/[\w-]{43}", words)[0]
+__all__ = ["smtp"]
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from office.documents.rules import Kind
 from office.record.life.tables import stages
 from office.tasks.kpi.rules import OF_SESSIONS
 from office.tasks.kpi.tables import entries, sessions
-from tests.office.supervision.life.test_views import file, recorded
+from tests.office.supervision.life.views_helpers import file, recorded
 
 KPI = "/office/kpi"
 

@@ -1,14 +1,12 @@
 """Which reminders come on which day, and how they reach a body."""
 
 import re
-from datetime import datetime, time
 
 import pytest
 from msgspec.structs import replace
 
 from db.engine import write
 from hub.meeting.base import SECOND
-from hub.meeting.rules.day_count import HALL_ZONE
 from office.assignments.reminders import REMIND, remind
 from office.kit.jobs import Job
 from office.kit.notices.tables import mailbox, notice
@@ -24,7 +22,8 @@ from office.units.addresses import remember_address
 from tests.hub.auth.hall import SON
 from tests.office.deadlines.working_days import work_every_day
 from tests.office.forms import filled
-from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.kit.notices.helpers import ADDRESS, MailServer
+from tests.office.tasks.reminders.helpers import live, moment
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
 
 
@@ -32,24 +31,6 @@ from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
 def shop(shop):
     work_every_day(shop.house.office, shop.today)
     return shop
-
-
-def moment(shop: Workshop, day: int, hour: int = 0) -> int:
-    local = datetime.combine(shop.today + day * DAY, time(hour, 5), HALL_ZONE)
-    return int(local.timestamp()) * SECOND
-
-
-def live(shop: Workshop, *some: int) -> list[int]:
-    """Let the job run twice on each of these days; return those on which it told somebody."""
-    told = []
-    for day in some:
-        before = shop.house.rows(notice, "id", "key")
-        for hour in (0, 9):
-            with write(shop.house.office) as connection:
-                remind(connection, REMINDERS, moment(shop, day, hour))
-        new = set(shop.house.rows(notice, "id", "key")) - set(before)
-        told += [day for _, key in new if key.startswith("reminders.")]
-    return told
 
 
 def next_of(shop: Workshop, task: int, day: int) -> int | None:

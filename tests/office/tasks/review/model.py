@@ -19,7 +19,7 @@ from office.record.life.tables import links
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.tables import instructions
 from tests.hub.auth.hall import CLERK
-from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, send
+from tests.office.supervision.helpers import CONCLUSION, NOTICE, numbering, send
 from tests.office.tasks.review import sources
 from tests.office.tasks.workshop import DAY
 

@@ -38,7 +38,7 @@ from tests.hub.meeting.sentences import ADMIN, CHAIR, SECRETARY
 from tests.office.ledger import hall
 from tests.office.meetings.council import opening
 from tests.office.petitions.likeness.said import raised
-from tests.office.supervision.test_pages import CONCLUSION, form_delegation, numbering, plan, send
+from tests.office.supervision.helpers import CONCLUSION, form_delegation, numbering, plan, send
 
 ARTICLES = ("Điều 1. Tán thành báo cáo.", "Điều 2. Giao Sở Y tế sửa 19 trạm trong quý II năm 2098.")
 ISSUED_ON = date(2025, 7, 10)

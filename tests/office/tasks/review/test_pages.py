@@ -6,8 +6,8 @@ from office.outgoing.tables import outgoing
 from office.petitions.tables import petitions
 from office.record.resolutions.tables import resolutions
 from office.tasks.passages import Origin
-from tests.office.supervision.test_pages import said, send
-from tests.office.tasks.doing.test_links import POWER, deliver, link_in, smtp
+from tests.office.supervision.helpers import said, send
+from tests.office.tasks.doing.helpers import POWER, deliver, link_in, smtp
 from tests.office.tasks.review import sources
 from tests.office.tasks.review.sources import decide, give_all, marks
 

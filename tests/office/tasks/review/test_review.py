@@ -9,7 +9,7 @@ from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from office.petitions import store as petitions
 from office.publishing import editions
 from office.publishing.promises import offers as promise_offers
-from office.publishing.resolutions import offers, public
+from office.publishing.resolutions import public
 from office.record.life.rules import LIFE
 from office.record.life.tables import links
 from office.tasks import store
@@ -19,11 +19,12 @@ from office.tasks.review.rules import closest
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
 from tests.office.registers.desk import issue
-from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, record, said, send
+from tests.office.supervision.helpers import CONCLUSION, NOTICE, numbering, record, said, send
 from tests.office.tasks.review import sources
+from tests.office.tasks.review.helpers import publish_resolutions
 from tests.office.tasks.review.sources import decide, give_all, marks, sweep
 from tests.office.tasks.workshop import DAY
-from tests.portal.conclusions.test_conclusions import publish
+from tests.portal.conclusions.helpers import publish
 
 RETURN = "/office/incoming/1/return"
 ANNUL = "/office/outgoing/1/annul"
@@ -33,12 +34,6 @@ TODO = "Căn cứ thay đổi, cần xem lại"
 def chased(shop):
     with shop.house.office.connect() as connection:
         return connection.scalars(REMINDERS.items).all()
-
-
-def publish_resolutions(shop):
-    with shop.change() as tx:
-        for draft in offers.drafts(tx.connection, shop.today):
-            editions.publish(tx, "resolutions", draft.key, offers.draft_of(draft))
 
 
 def test_new_words_are_matched_only_if_they_are_alike():

@@ -1,20 +1,18 @@
 """Two people in two browsers see each other's changes, and those of another process."""
 
 import time
-from contextlib import contextmanager
 from datetime import timedelta
 
 import pytest
 from playwright.sync_api import expect
 
-from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from office.kit.changes import change
 from office.kit.rights.bodies import Body
 from office.tasks import operations, reports, store
 from office.tasks.operations import NewTask
+from tests.office.in_browser_helpers import context, signed_in
+from tests.office.tasks.views.helpers import elsewhere
 from tests.office.tasks.workshop import SAID
-from tests.office.test_in_browser import context, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
@@ -36,16 +34,6 @@ def opened(context, office, person: str, path: str):
 
 def shows(locator, words: str) -> None:
     expect(locator).to_contain_text(words, timeout=PATIENCE_MS)
-
-
-@contextmanager
-def elsewhere(office):
-    """Change the office's tables as another hub or the worker does."""
-    with (
-        office.tables() as engine,
-        change(engine, ActingUser("C1", ""), office.hub.clock.now()) as tx,
-    ):
-        yield tx
 
 
 def report_and_give_more(office) -> None:

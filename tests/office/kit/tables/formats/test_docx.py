@@ -8,31 +8,8 @@ from office.kit.tables.limits import DEPTH_LIMIT
 from office.kit.word_text import gaps
 from tests.fuzz.limits import processor_limit
 from tests.office.documents.pipeline.unclean import report
-from tests.office.kit.tables.formats.made import document, package, refusal, saved, values
-
-
-def word(body: str, numbering: str = "", styles: str = "") -> bytes:
-    return package(
-        {
-            "word/document.xml": f"<document><body>{body}</body></document>",
-            "word/_rels/document.xml.rels": '<all><one Type="numbering" Target="n.xml"/>'
-            '<one Id="s" Type="styles" Target="s.xml"/></all>',
-            "word/s.xml": f"<styles>{styles}</styles>",
-            "word/n.xml": f"<numbering>{numbering}</numbering>",
-        }
-    )
-
-
-def run(text: str) -> str:
-    return f"<r><t>{text}</t></r>"
-
-
-def cell(text: str, more: str = "") -> str:
-    return f"<tc><p>{run(text)}</p>{more}</tc>"
-
-
-def table(*rows: str) -> str:
-    return "<tbl>" + "".join(f"<tr>{row}</tr>" for row in rows) + "</tbl>"
+from tests.office.kit.tables.formats.helpers import cell, run, table, word
+from tests.office.kit.tables.formats.made import document, refusal, saved, values
 
 
 @pytest.mark.parametrize("by_libreoffice", [False, True])

@@ -5,8 +5,8 @@ from datetime import time
 import pytest
 
 from office.kit.tables.times import extract_times
+from tests.office.kit.tables.formats.helpers import table, word
 from tests.office.kit.tables.formats.made import values, with_rows
-from tests.office.kit.tables.formats.test_docx import table, word
 
 
 @pytest.mark.parametrize(

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.office.record.recordings.test_in_browser import look_at, page_in
-from tests.office.record.recordings.test_views import until
+from tests.office.record.recordings.in_browser_helpers import look_at, page_in
+from tests.office.record.recordings.views_helpers import until
 from tests.office.record.transcripts.heard import PAGE
 from tests.office.record.transcripts.replacing.speeches import SECOND, texts, write_speeches
 from tests.office.secretariat import Secretariat
