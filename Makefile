@@ -18,7 +18,7 @@ package: ## build the Debian package in dist/
 	@scripts/install dev
 	@.venv/bin/python -m scripts.package $(ARGS)
 
-test: ## run the quick tests, with real servers and a real browser; ARGS=office/guests runs one part, with its slow and long tests
+test: ## run the quick tests, with real servers and a real browser; ARGS=office/sessions/guests runs one part, with its slow and long tests
 	@scripts/debian-packages $(if $(ARGS),slow,quick)
 	@scripts/install dev
 	@scripts/test $(ARGS)

@@ -22,17 +22,17 @@ from db.box import counted_ballot
 from db.engine import truncate_wal, write
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from office.documents.tables import pages, renditions
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from office.kit.jobs.tables import jobs
 from office.kit.rights.tables import unit
 from office.kit.search.index import index
+from office.sessions.documents.tables import pages, renditions
 from tests.hub.record.records import everything
 from tests.hub.served import Hub, a_hub
 from tests.nghitruong.cli.typed import asked
-from tests.servers import Postgres, running
+from tests.support.servers import Postgres, running
 
 CLERK = ActingUser("C1", "127.0.0.1")
 DAYS = (["work"] * 4 + ["sitting"] + ["idle"] * 2) * 2

@@ -32,7 +32,7 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.hub.served import Hub, a_hub
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 VOTERS = 500
 ROUNDS, QUICK_ROUNDS, WARM = 40, 12, 3

@@ -24,7 +24,7 @@ from bench.load import Screens, compiled
 from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
 from tests.hub.served import a_hub
-from tests.servers import Postgres, running
+from tests.support.servers import Postgres, running
 
 BARS = {"ballots_pg_x_floor": 2.0}
 

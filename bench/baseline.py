@@ -36,7 +36,7 @@ DRIVERS = (
     "bench/tls.py",
     "bench/peers/**/*.py",
     "bench/peers/servers/*.cjs",
-    "tests/ports.py",
+    "tests/support/ports.py",
 )
 # This one times an earlier commit with our questions, on data that the commit itself imports.
 LIBRARY, LIBRARY_FILES = "library_search", ("bench/__main__.py", "bench/library*.py")

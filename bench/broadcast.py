@@ -23,8 +23,8 @@ from bench.product import started
 from bench.rounds import BUSY_MOST, Invalid, Round, Unable, check, middle
 from hub.settings import Settings
 from tests.hub.served import START_SECONDS, Hub, a_hub
-from tests.ports import free_port
-from tests.servers import children, wait_until
+from tests.support.ports import free_port
+from tests.support.servers import children, wait_until
 
 CROWDS, QUICK_CROWDS = (250, 500, 750, 1000, 1500, 2000, 3000), (100, 250, 500)
 SECONDS, QUICK_SECONDS, ROUNDS = 60.0, 24.0, 50

@@ -34,20 +34,20 @@ from hub.clock import localtime
 from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.office.feedback_past import DAY, made_up, outcome, places_and_bodies
-from office.centre.api_keys import keys
-from office.centre.links import DESK, LIST, link
-from office.centre.periods import YEAR, Period
-from office.centre.rules import Category, Work
-from office.feedback.intake import new_case
-from office.feedback.rules import AnswerState, with_check_digit
-from office.feedback.tables import answers, cases, photos, reporters
+from office.casework.feedback.intake import new_case
+from office.casework.feedback.rules import AnswerState, with_check_digit
+from office.casework.feedback.tables import answers, cases, photos, reporters
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
+from office.oversight.centre.api_keys import keys
+from office.oversight.centre.links import DESK, LIST, link
+from office.oversight.centre.periods import YEAR, Period
+from office.oversight.centre.rules import Category, Work
 from tests.hub.served import Hub, a_hub
-from tests.ports import free_port
-from tests.servers import children
+from tests.support.ports import free_port
+from tests.support.servers import children
 
 CASES, DAYS, BATCH = 200_000, 5 * 365, 5000
 ROUNDS, QUICK_ROUNDS = 5, 1

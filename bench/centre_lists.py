@@ -3,16 +3,16 @@
 from collections.abc import Iterator, Mapping
 
 from nghitruong.demo.office.feedback_past import centre_of
-from office.centre.links import DESK, LIST, link, list_link
-from office.centre.periods import Period
-from office.centre.rules import Category, Work
-from office.centre.selection import SORTS
-from office.centre.wall.views import FOR_PEOPLE
-from office.feedback.cases.lists import VIEWS
-from office.feedback.rules import Mark
-from office.feedback.screening.conditions import NEEDS
-from office.feedback.screening.lists import LISTING
-from office.feedback.store import PATH, WORK
+from office.casework.feedback.cases.lists import VIEWS
+from office.casework.feedback.rules import Mark
+from office.casework.feedback.screening.conditions import NEEDS
+from office.casework.feedback.screening.lists import LISTING
+from office.casework.feedback.store import PATH, WORK
+from office.oversight.centre.links import DESK, LIST, link, list_link
+from office.oversight.centre.periods import Period
+from office.oversight.centre.rules import Category, Work
+from office.oversight.centre.selection import SORTS
+from office.oversight.centre.wall.views import FOR_PEOPLE
 from portal.data_api.operations import PATH as DATA
 from portal.data_api.queries import GROUPS
 from portal.open311.services import PATH as OPEN311

@@ -22,14 +22,14 @@ from bench.rounds import Round, Unable, check, middle
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import machine_time
-from office.documents.operations import Facts, add_document, issue
-from office.documents.pipeline import start_rendition
-from office.documents.tables import pages, renditions
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
+from office.sessions.documents.operations import Facts, add_document, issue
+from office.sessions.documents.pipeline import start_rendition
+from office.sessions.documents.tables import pages, renditions
 from tests.hub.served import Hub, a_hub
-from tests.servers import children
+from tests.support.servers import children
 
 READERS, A_SECOND, PAGES, ARCHIVE, QUICK_SHARE = 300, 5.0, 100, 10_000, 10
 LOOK_SECONDS, RENDER_SECONDS = 0.1, 1800.0

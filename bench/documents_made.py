@@ -18,12 +18,12 @@ from sqlalchemy import Connection, Engine, Table
 from db.engine import write
 from db.postgres import copy_in
 from hub.catalogue import catalogue
-from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
-from office.documents.rules import Kind, State
-from office.documents.tables import documents, pages, renditions, versions
 from office.kit.pdf import A4PdfWriter
 from office.kit.search.index import index
 from office.kit.search.rules import GAP, JOINT, terms_of
+from office.sessions.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
+from office.sessions.documents.rules import Kind, State
+from office.sessions.documents.tables import documents, pages, renditions, versions
 
 type _Rows = dict[Table, list[dict[str, object]]]
 

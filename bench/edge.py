@@ -21,11 +21,11 @@ from bench.notices import EVENT_BYTES, show
 from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, middle, steadiness
 from hub.meeting.sitting.session import OpenSitting
-from tests.cluster import a_cluster
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub, by_command
 from tests.nghitruong.edge.edges import Edge, an_edge, let_edges_read, prefix_of, wall
-from tests.servers import Postgres, RedisServer, running
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, RedisServer, running
 
 KNOWN = ROOT / "bench" / "edge.json"
 SCREENS = 1000

@@ -21,7 +21,7 @@ from bench.tls import certificate_arguments, plain_and_tls
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 SCREENS, MANY_SCREENS = 1000, 4000
 ROUNDS, QUICK_ROUNDS, WARM = 100, 30, 5

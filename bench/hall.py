@@ -38,7 +38,7 @@ from nghitruong.demo.story import Story, demonstration_plan, shift_dates
 from nghitruong.rehearsal.figures import share
 from office.kit.database.engine import open_office
 from tests.hub.served import Hub, a_hub
-from tests.office.documents.papers import Papers
+from tests.office.sessions.documents.papers import Papers
 
 GOOD = Line(100_000_000, 0.002)
 CROWDED = Line(10_000_000, 0.1, loss=0.02)

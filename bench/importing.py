@@ -19,12 +19,12 @@ from bench.product import doors
 from bench.rounds import Invalid, Unable
 from hub.auth.service import Door
 from hub.conversation import MAX_FRAMES_PER_SECOND
-from office.kit.tables.formats import open_file
+from office.kit.tabular.formats import open_file
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.served import a_hub
-from tests.office.kit.tables.formats.made import changed
+from tests.office.kit.tabular.formats.made import changed
 from tests.office.secretariat import Visitor
-from tests.office.session.reading.office_files import workbook
+from tests.office.sessions.session.reading.office_files import workbook
 
 ROUNDS, QUICK_ROUNDS = 15, 5
 EMPTY_ROWS, FIRST_EMPTY, COLUMNS = 45_000, 20, "ABCDEFGHIJK"

@@ -28,20 +28,20 @@ from bench.search_pg import BYTE_ORDER, DEBIAN_DEFAULTS
 from db.engine import write
 from hub.meeting.sitting.names import fold
 from hub.settings import Settings
+from office.decisions.library.indexing import LISTED
+from office.decisions.library.search.meaning import encode_batch, model_key
+from office.decisions.library.search.passages import search_passages
+from office.decisions.library.tables import passages, vectors
+from office.decisions.library.texts import load_text
+from office.decisions.record.life.rules import entered_key
+from office.decisions.record.life.tables import entered
 from office.kit.database.engine import open_office
-from office.library.indexing import LISTED
-from office.library.search.meaning import encode_batch, model_key
-from office.library.search.passages import search_passages
-from office.library.tables import passages, vectors
-from office.library.texts import load_text
-from office.record.life.rules import entered_key
-from office.record.life.tables import entered
-from office.similarity.process import MODEL_PROCESS
-from office.similarity.questions import read_question
-from office.similarity.vectors import Vectorizer
+from office.text.similarity.process import MODEL_PROCESS
+from office.text.similarity.questions import read_question
+from office.text.similarity.vectors import Vectorizer
 from tests.hub.served import Hub, a_hub
-from tests.real_models import cached_model, install_real_model
-from tests.servers import Postgres, running
+from tests.support.real_models import cached_model, install_real_model
+from tests.support.servers import Postgres, running
 
 type Search = Callable[[str], list[data.Place]]
 

@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 from sqlalchemy import Column, ColumnElement, Engine, Integer, Text, cast, func, literal, select
 
 from db.engine import write
-from office.library.tables import PASSAGES_FULL_TEXT, passage_terms, passages
-from office.record.life.tables import entered, links
+from office.decisions.library.tables import PASSAGES_FULL_TEXT, passage_terms, passages
+from office.decisions.record.life.tables import entered, links
 
 DATA = Path(__file__).with_name("data")
 ACT_LENGTHS = (2000, 3000, 4000, 5000, 8000, 20_000)  # characters, much as in the real resolutions

@@ -21,7 +21,7 @@ from bench.pages import KEPT_DATA
 from bench.search_pg import BYTE_ORDER, DEBIAN_DEFAULTS
 from hub.settings import Settings
 from tests.hub.served import a_hub
-from tests.servers import START_SECONDS, Postgres, running
+from tests.support.servers import START_SECONDS, Postgres, running
 
 DATABASE = "large"
 QUICK_BUILD = {"fsync": "off", "maintenance_work_mem": "1GB"}  # not while questions are timed

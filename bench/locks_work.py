@@ -29,8 +29,7 @@ from hub.clock import localtime, machine_time
 from hub.meeting.people import Role
 from nghitruong.__main__ import GC_THRESHOLD
 from nghitruong.demo.office.registers import CLERK
-from office.documents.pipeline.erasure import erase
-from office.documents.tables import pages, renditions
+from office.decisions.library.act_import.operations import import_file
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from office.kit.imports.draft import ImportDraft
@@ -40,9 +39,10 @@ from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
 from office.kit.search.index import index
-from office.library.act_import.operations import import_file
-from office.publishing import views
-from office.publishing.petitions.offers import KIND
+from office.public.publishing import views
+from office.public.publishing.petitions.offers import KIND
+from office.sessions.documents.pipeline.erasure import erase
+from office.sessions.documents.tables import pages, renditions
 
 PETITIONS, LETTERS, TASKS, PAGES = 5_000, 1_000, 3_000, 50_000
 WORDS, WORDS_A_PAGE = 6_000, 300

@@ -15,9 +15,9 @@ import aioice.ice
 from playwright.async_api import Browser
 
 from hub.meeting.media.gates import Track
-from tests.browsing import WHOLE, started
 from tests.media.devices import MEETING, World, a_world
 from tests.media.pages import FLAGS, BrowserDevice, a_device
+from tests.support.browsing import WHOLE, started
 
 BARS = {"late_ms": 150, "freeze_ms": 200, "picture_requests": 5}
 LATE, QUICK_LATE = 9, 3

@@ -22,8 +22,8 @@ import httpx
 
 from bench.pages import reached
 from bench.rounds import Unable
-from tests.ports import free_port
-from tests.servers import children
+from tests.support.ports import free_port
+from tests.support.servers import children
 
 WAIT_SECONDS = 180
 OFFICE_PAGES, PORTAL_PAGES = 150, 10

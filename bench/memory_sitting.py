@@ -31,14 +31,14 @@ from db.engine import write
 from hub.clock import machine_time
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings, load
-from office.documents.pipeline import start_rendition
-from office.documents.tables import pages
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
+from office.sessions.documents.pipeline import start_rendition
+from office.sessions.documents.tables import pages
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command
 from tests.media.through_hub import a_hall, reached
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 SCAN_PAGES = 30
 WATCHED_PAGES, QUICK_WATCHED_PAGES = 10, 2

@@ -19,8 +19,8 @@ from bench.documents import PAGES, QUICK_SHARE, RENDER_SECONDS, hand_in
 from bench.documents_made import scan_pdf, text_pdf
 from bench.rounds import Unable
 from bench.speech_scoring import compare
-from office.documents.tables import pages
 from office.kit.database.engine import open_office
+from office.sessions.documents.tables import pages
 from tests.hub.served import a_hub
 
 BARS = {"x_ocrmypdf": 0.8, "more_errors": 0}

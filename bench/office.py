@@ -30,11 +30,11 @@ from bench.tally import COUNTED
 from hub.auth.service import Door
 from hub.meeting.kinds import Choice
 from hub.meeting.people import Person, Role
-from office.guests.tables import guests
 from office.kit.database.engine import open_office
 from office.kit.jobs.tables import ACTIVE, STOPPED, jobs
+from office.sessions.guests.tables import guests
 from tests.hub.served import Hub, a_hub
-from tests.servers import wait_until
+from tests.support.servers import wait_until
 
 CLERKS, VOTERS, SCREENS, GUESTS = 20, 85, 1000, 1000
 TURNS, QUICK_TURNS, ROUNDS, WARM = 12, 3, 50, 5

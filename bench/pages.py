@@ -22,7 +22,7 @@ from bench.rounds import Unable
 from db.engine import office_engine
 from office.kit.jobs.tables import ACTIVE, State, jobs
 from tests.hub.served import DOORS, Hub
-from tests.servers import wait_until
+from tests.support.servers import wait_until
 
 WAIT_SECONDS, FILL_SECONDS = 120, 3600
 OF_A_KIND = 2  # addresses; the page of a row differs with its state

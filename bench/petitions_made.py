@@ -10,15 +10,15 @@ from sqlalchemy import Engine
 
 from hub.settings import Settings
 from nghitruong.demo.office.registers import CLERK
+from office.casework.letters import rules as letter_rules
+from office.casework.letters import store as letters
+from office.casework.letters.identity import Writer
+from office.casework.petitions import store
+from office.casework.petitions.directory import Directory
+from office.casework.petitions.rules import Result, Source, State
+from office.council.places.tables import communes
 from office.kit.changes import Change, change
 from office.kit.derived_columns import derived_values
-from office.letters import rules as letter_rules
-from office.letters import store as letters
-from office.letters.identity import Writer
-from office.petitions import store
-from office.petitions.directory import Directory
-from office.petitions.rules import Result, Source, State
-from office.places.tables import communes
 
 DAYS, COMMUNES, BATCH, RECENT = 5 * 365, 130, 500, 90
 DAY = timedelta(days=1)

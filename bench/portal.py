@@ -26,13 +26,13 @@ from bench.portal_visitors import WORK_BITS, Done, visit
 from bench.product import started
 from bench.rounds import Invalid, Round, Unable, check, middle
 from hub.auth.audit import ActingUser
-from office.feedback import switches
-from office.feedback.tables import photos
+from office.casework.feedback import switches
+from office.casework.feedback.tables import photos
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.hub.served import START_SECONDS, a_hub
 from tests.portal.live.published import publish
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 type Visiting = Callable[[float, float], Future[tuple[Done, Done]]]
 

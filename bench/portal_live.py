@@ -28,7 +28,7 @@ from office.kit.database.engine import open_office
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub, a_hub
 from tests.portal.live.published import publish
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 OPEN_PAGES, FROM_ONE_ADDRESS, RESULTS, QUICK_RESULTS, WAIT_SECONDS = 10_000, 100, 10, 2, 60
 _ASK = (

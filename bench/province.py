@@ -34,8 +34,8 @@ from nghitruong.province.council import Council
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub, a_hub
 from tests.nghitruong.province.served import ServedProvince, a_province
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 COUNCILS, VOTING, TABLETS = 130, 20, 30
 QUICK_COUNCILS, QUICK_VOTING = 13, 4

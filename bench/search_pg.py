@@ -17,7 +17,7 @@ from bench.rounds import Unable
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from tests.hub.served import Hub, a_hub
-from tests.servers import Postgres, running
+from tests.support.servers import Postgres, running
 
 PASSES, ROUNDS, QUICK_ROUNDS = 5, 15, 5
 DEBIAN_DEFAULTS = {"shared_buffers": "128MB", "max_wal_size": "1GB"}

@@ -19,10 +19,10 @@ from bench.rounds import Round, as_figures, check, in_turn, middle
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
-from tests.cluster import a_cluster
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub
-from tests.servers import Postgres, RedisServer, running
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, RedisServer, running
 
 SCREENS = 1000
 ROUNDS, QUICK_ROUNDS, WARM = 60, 20, 5

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from bench.rounds import Unable
 from hub.settings import Settings
-from office.signing.verification import check_pdf
+from office.papers.signing.verification import check_pdf
 
 QUICK_FILES = 10
 SECONDS = 60

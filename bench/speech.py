@@ -23,14 +23,14 @@ from bench.speech_clips import PAUSE, TEXTS, Clip, Speech, as_speeches, join, re
 from bench.speech_noises import noises
 from bench.speech_scoring import compare, normalise, paired_interval
 from hub.settings import Settings
-from office.ml_models.store import model_folder
-from office.record.transcripts.hints import rank_hints
-from office.record.transcripts.model import RATE, missing_requirement
-from office.record.transcripts.process import start_recogniser
-from office.record.transcripts.queries import Word
+from office.decisions.record.transcripts.hints import rank_hints
+from office.decisions.record.transcripts.model import RATE, missing_requirement
+from office.decisions.record.transcripts.process import start_recogniser
+from office.decisions.record.transcripts.queries import Word
+from office.text.ml_models.store import model_folder
 
 if TYPE_CHECKING:
-    from office.record.transcripts.voice import Samples
+    from office.decisions.record.transcripts.voice import Samples
 
 Sides = dict[str, Callable[[Path], list[Word]]]
 

@@ -9,8 +9,8 @@ import numpy as np
 
 from bench.rounds import Unable
 from bench.speech_scoring import normalise
-from office.record.transcripts.model import RATE
-from office.record.transcripts.voice import Samples, read_samples
+from office.decisions.record.transcripts.model import RATE
+from office.decisions.record.transcripts.voice import Samples, read_samples
 
 TEXTS = "transcriptAll.txt"
 SOUNDS = (".wav", ".mp3", ".flac", ".ogg", ".opus", ".m4a")

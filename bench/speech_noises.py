@@ -4,10 +4,10 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from office.record.transcripts.model import RATE
+from office.decisions.record.transcripts.model import RATE
 
 if TYPE_CHECKING:
-    from office.record.transcripts.voice import Samples
+    from office.decisions.record.transcripts.voice import Samples
 
 
 def noises(seconds: int, seed: int) -> dict[str, Samples]:

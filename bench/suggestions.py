@@ -25,17 +25,17 @@ from hub.meeting.sitting.names import fold
 from hub.settings import Settings
 from nghitruong.cli.progress import show_progress
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions import store
+from office.casework.petitions.likeness.meaning import index_missing
+from office.casework.petitions.likeness.rules import other_hamlets
+from office.casework.petitions.likeness.search import similar
+from office.casework.petitions.likeness.suggestions import suggest
+from office.casework.petitions.likeness.terms import analyze_text
+from office.casework.petitions.rules import Source
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from office.petitions import store
-from office.petitions.likeness.meaning import index_missing
-from office.petitions.likeness.rules import other_hamlets
-from office.petitions.likeness.search import similar
-from office.petitions.likeness.suggestions import suggest
-from office.petitions.likeness.terms import analyze_text
-from office.petitions.rules import Source
-from office.similarity.process import MODEL_PROCESS
-from tests.real_models import install_real_model
+from office.text.similarity.process import MODEL_PROCESS
+from tests.support.real_models import install_real_model
 
 # From a text, its commune and a petition to leave out: the ids found, and which are likely.
 type Search = Callable[[str, str, int], dict[int, bool]]

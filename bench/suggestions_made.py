@@ -6,7 +6,7 @@ import tomllib
 from pathlib import Path
 from typing import NamedTuple
 
-from office.petitions.likeness.terms import analyze_text
+from office.casework.petitions.likeness.terms import analyze_text
 
 DATA = Path(__file__).parent / "data"
 FORMS = (

@@ -24,17 +24,17 @@ from typing import Any, NamedTuple
 from sqlalchemy import func, select
 
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.directory import Directory
+from office.casework.petitions.rules import State
+from office.casework.petitions.tables import petitions
+from office.casework.petitions.triage.bodies import CurrentBodies
+from office.casework.petitions.triage.suggestions import Guess, Guesser, own_level
+from office.casework.petitions.usual_fields import usual_fields
 from office.kit.changes import Change, change
 from office.kit.council.profile import CouncilLevel, Profile, call_with_profile
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.rights.tables import unit
-from office.petitions.directory import Directory
-from office.petitions.rules import State
-from office.petitions.tables import petitions
-from office.petitions.triage.bodies import CurrentBodies
-from office.petitions.triage.suggestions import Guess, Guesser, own_level
-from office.petitions.usual_fields import usual_fields
 
 LABELLED = Path(__file__).with_name("data") / "triage.csv"
 SHARED = Path(__file__).parents[2] / "shared" / "data" / "petitions.csv"

@@ -17,10 +17,10 @@ from playwright.async_api import Browser, Page
 from bench.ballots import council, delegates, opened, opening
 from bench.slow_line import SlowLine
 from bench.tablet_reading import PHONE, TABLET, file_paper, read
-from tests.browsing import WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.hub.served import Hub, a_hub
-from tests.ports import free_port
+from tests.support.browsing import WHOLE, started
+from tests.support.ports import free_port
 
 VOTERS, SLOWER, BITS_A_SECOND, ROUND_TRIP = 85, 6, 1_600_000, 0.15
 ROUNDS, QUICK_ROUNDS = 5, 1

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 import pypdfium2 as pdfium
 
 from bench.documents_made import text_pdf
-from office.documents.rendering.page import process_page
-from tests.office.documents.papers import Papers, papers_in
+from office.sessions.documents.rendering.page import process_page
+from tests.office.sessions.documents.papers import Papers, papers_in
 
 if TYPE_CHECKING:
     from playwright.async_api import Page, ViewportSize

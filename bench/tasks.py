@@ -15,12 +15,12 @@ from hub.clock import localtime
 from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.directory import Directory
+from office.casework.tasks import operations, reports
+from office.casework.tasks.passages import Origin
+from office.casework.tasks.rules import Source, Status
 from office.kit.changes import Change, change
 from office.kit.rights.bodies import Body
-from office.petitions.directory import Directory
-from office.tasks import operations, reports
-from office.tasks.passages import Origin
-from office.tasks.rules import Source, Status
 from tests.hub.served import a_hub
 
 TASKS, ROUNDS, QUICK_ROUNDS = 20_000, 5, 1

@@ -14,13 +14,13 @@ from typing import Any
 
 from bench.ballots import council, delegates
 from bench.rounds import Unable
-from tests.browsing import WHOLE, started
 from tests.delegate_ui import boxing
 from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.sheet_helpers import marked_by_keyboard
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import CHOICES, MEMBERS, Council
 from tests.hub.verifiable.room import Room
+from tests.support.browsing import WHOLE, started
 
 SLOWER, WAIT_MS = 6, 300_000
 # How many vote, how the vote is prepared, and what the simulated delegates mark.

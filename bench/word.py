@@ -16,8 +16,8 @@ from bench.word_causes import UNEXPLAINED, Causes
 from bench.word_texts import libreoffice_texts
 from hub.errors import UserError
 from office.kit.word_text.gaps import GAP
-from office.official.document import Paragraph, Table
-from office.official.files import read_draft
+from office.text.official.document import Paragraph, Table
+from office.text.official.files import read_draft
 
 CACHE = "libreoffice-texts"
 QUICK_FILES = 10

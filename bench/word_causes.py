@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Callable, Iterable
 from xml.etree.ElementTree import Element
 
-from office.kit.tables.formats.package import Package
+from office.kit.tabular.formats.package import Package
 from office.kit.word_text.gaps import GAP
 
 UNEXPLAINED = "unexplained"

@@ -18,7 +18,8 @@ from hub.web.access import ANYBODY, AccessTable, precedence
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.static_files import CachedFiles
-from office.delegation.routing import allowed_at, serve_in_workspace
+from office.administration.delegation.routing import allowed_at, serve_in_workspace
+from office.administration.profile.rules import NEEDS
 from office.kit.confirm import confirm_dependents
 from office.kit.council.modules import routes_off
 from office.kit.council.profile import MODULES_PAGE, call_with_profile, module_on
@@ -33,8 +34,7 @@ from office.kit.registry import implementations_of, pages
 from office.kit.rendering import STATIC, render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SESSION, Handler, Page
-from office.meetings.pin_pages import opens_by_pin
-from office.profile.rules import NEEDS
+from office.sessions.meetings.pin_pages import opens_by_pin
 
 # The routes that begin like this work while the accounts of a restored record are unconfirmed: the
 # page that confirms them, what sets the hall up, and what the desk opens during a sitting.

@@ -1,6 +1,6 @@
-"""Prints the compound words of Vietnamese texts, for `office/privacy/compounds.txt`.
+"""Prints the compound words of Vietnamese texts, for `office/text/privacy/compounds.txt`.
 
-python -m scripts.compounds FILE... > office/privacy/compounds.txt
+python -m scripts.compounds FILE... > office/text/privacy/compounds.txt
 
 A pair of syllables counts if it is common, and mostly holds together better than its neighbours.
 """
@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from pathlib import Path
 
-from office.privacy.vocabulary import phrases, spelling
+from office.text.privacy.vocabulary import phrases, spelling
 
 HEADING = "# Written by scripts/compounds.py. For its sources, see docs/decisions/0148-masks.md."
 LEAST_COUNT = 3

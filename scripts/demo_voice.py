@@ -14,7 +14,7 @@ import av
 
 from nghitruong.demo.office.speech_sound import BIT_RATE, FOLDER, file_for
 from nghitruong.demo.office.transcripts import TEXTS
-from office.record.transcripts import sample
+from office.decisions.record.transcripts import sample
 
 RATE = 16_000
 

@@ -39,7 +39,9 @@ def _is_views(module: str) -> bool:
 
 
 def _package(module: str) -> str:
-    return ".".join(module.split(".")[:2])
+    """Return `portal.news`, `office.kit` or, within a layer, `office.casework.tasks`."""
+    names = module.split(".")
+    return ".".join(names[: 3 if names[0] == "office" and names[1:2] != ["kit"] else 2])
 
 
 class PrivateTestsContract(Contract):

@@ -1,6 +1,6 @@
 """Writes the next migration of an office package from what its `tables.py` declares.
 
-python -m scripts.migration office/guests "Add guests"
+python -m scripts.migration office/sessions/guests "Add guests"
 """
 
 import re

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.ml_models.conversion.convert import convert as convert_model
-from office.ml_models.files import missing_files
+from office.text.ml_models.conversion.convert import convert as convert_model
+from office.text.ml_models.files import missing_files
 
 
 def convert(source: Path, target: Path) -> None:

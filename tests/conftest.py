@@ -20,25 +20,25 @@ from db.engine import OFFICE_FILE
 from nghitruong.demo.office import install_demo_hooks
 from office.kit import processes
 from office.kit.database.engine import open_office
-from tests.browsing import QUICK, ROOT, started
-from tests.compiled import shared_templates, sharing_statements
 from tests.hub.forked import ForkedFunctionChild, ForkedHub, start_server
 from tests.hub.served import Hub, a_hub
-from tests.machine import require
-from tests.migrated import lay_out, migrated_files, replay_migrations
-from tests.pace import PATIENCE_MS, Pace
-from tests.servers import REPEATED_ON_POSTGRES, Postgres, RedisServer, running
+from tests.support.browsing import QUICK, ROOT, started
+from tests.support.compiled import shared_templates, sharing_statements
+from tests.support.machine import require
+from tests.support.migrated import lay_out, migrated_files, replay_migrations
+from tests.support.pace import PATIENCE_MS, Pace
+from tests.support.servers import REPEATED_ON_POSTGRES, Postgres, RedisServer, running
 
 pytest_plugins = [
-    "tests.failures",
-    "tests.machine",
-    "tests.no_cover",
-    "tests.page_loading",
-    "tests.parallel",
-    "tests.scanner",
-    "tests.selection",
-    "tests.suites",
-    "tests.summary",
+    "tests.support.failures",
+    "tests.support.machine",
+    "tests.support.no_cover",
+    "tests.support.page_loading",
+    "tests.support.parallel",
+    "tests.support.scanner",
+    "tests.support.selection",
+    "tests.support.suites",
+    "tests.support.summary",
 ]
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.

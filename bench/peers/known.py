@@ -11,7 +11,7 @@ from bench.load import Served, listening
 from bench.peers.installing import SERVERS, node, node_packages, python_of
 from bench.rounds import Unable
 from bench.tls import certificate_arguments
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 OPENSLIDES = "openslides"  # a whole programme, not a way to send: compared by time, not by cost
 ENGINE = "/socket.io/?EIO=4&transport=websocket"

@@ -19,7 +19,7 @@ from bench.load import Screens, Served
 from bench.machine import processor_ns
 from bench.peers.installing import python_of
 from bench.rounds import Round, Unable
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 FITTING = ("3.8", "3.7", "3.6")  # it wants a Python of its time
 LETTERS = 60  # with what it tells about a setting besides, the event is as long as the hub's

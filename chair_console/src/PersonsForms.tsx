@@ -53,7 +53,7 @@ const OPENING_WORDS: Readonly<Record<Relief, string>> = { relieve: "mien nhiem",
 const OPEN: readonly Taking[] = ["named", "hands"];
 const NAMED = /^(?:(?:miễn|bãi) nhiệm|cho từ chức|cho thôi (?:giữ|làm nhiệm vụ)) (?:chức (?:vụ|danh) )?(.+?),? đối với (.+)$/iu;
 
-/** The office reads the person and the post from these words: see office/personnel/rules.py. */
+/** The office reads the person and the post from these words: see office/decisions/personnel/rules.py. */
 function reliefTitle(how: Relief, name: string, post: string): string {
   return how === "relieve" || how === "remove" ? say("desk.relief_title", { how: say(`desk.relief_${how}`), name, post }) : say(`desk.relief_title_${how}`, { name, post });
 }

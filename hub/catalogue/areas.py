@@ -11,7 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 # Office slices and portal parts keep their texts in their own folders.
-SLICE_FILES = ("office/*/words/{}.json", "office/*/*/words/{}.json", "portal/*/words/{}.json")
+SLICE_FILES = ("office/*/*/words/{}.json", "office/*/*/*/words/{}.json", "portal/*/words/{}.json")
 
 
 class Catalogue(Mapping[str, str]):

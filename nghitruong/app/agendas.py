@@ -25,7 +25,7 @@ def _run(site: Site, stopped: Event) -> None:
     while not site.sessions.schedule().private:
         if stopped.wait(INTERVAL):
             return
-    from office.proceedings.agenda import AgendaUpdater  # a hub starts without the office
+    from office.oversight.proceedings.agenda import AgendaUpdater  # a hub starts without the office
 
     updater = AgendaUpdater(site)
     while not stopped.wait(INTERVAL):

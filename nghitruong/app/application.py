@@ -67,11 +67,11 @@ from nghitruong.app.store_health import StoreHealth
 from nghitruong.app.vote_priority import VotePriority
 from nghitruong.app.vote_texts import VoteTextMonitor
 from nghitruong.app.worker_process import WorkerProcess
+from office.council.roster.departures import DepartureCache
+from office.council.roster.in_office import is_suspended, mandate_ended, roles_by_roster
 from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
-from office.roster.departures import DepartureCache
-from office.roster.in_office import is_suspended, mandate_ended, roles_by_roster
 
 START_SECONDS = 3.0
 RETRY_SECONDS = 0.5

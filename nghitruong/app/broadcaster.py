@@ -108,8 +108,8 @@ class Broadcaster:
 
     def _public_items(self, session: int) -> set[str] | None:
         """Return None for a session that is not published."""
-        from office.convening.queries import on_paper  # a hub starts without the office
-        from office.publishing.sessions import public
+        from office.planning.convening.queries import on_paper  # a hub starts without the office
+        from office.public.publishing.sessions import public
 
         with self._app.record.office.connect() as connection:
             published = public.session(connection, session, self._app.clock.now())

@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import Struct, json
 
 from hub.meeting.base import SECOND
-from office.record.transcripts.model import RATE, Model
+from office.decisions.record.transcripts.model import RATE, Model
 
 CUT_OFF = 0.5  # seconds at the end, in which a word may be only half there
 AUDIBLE = 0.003

@@ -18,11 +18,15 @@ from hub.settings import Settings
 from nghitruong.app.caption_child import Transcription, Window
 from nghitruong.app.captions import Turn
 from nghitruong.app.live import LiveMeeting
-from office.documents.tables import paper_items
-from office.ml_models.store import model_folder
-from office.record.recordings.storage import RecordingFolder
-from office.record.transcripts.hints import TERMS
-from office.record.transcripts.model import child_command, child_environment, missing_requirement
+from office.decisions.record.recordings.storage import RecordingFolder
+from office.decisions.record.transcripts.hints import TERMS
+from office.decisions.record.transcripts.model import (
+    child_command,
+    child_environment,
+    missing_requirement,
+)
+from office.sessions.documents.tables import paper_items
+from office.text.ml_models.store import model_folder
 
 log = logging.getLogger(__name__)
 

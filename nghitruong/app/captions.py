@@ -12,7 +12,7 @@ from hub.meeting.base import HALL
 from hub.meeting.media.recording import recorded
 from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.state.meeting import Meeting
-from office.record.recordings.rules import voices_of
+from office.decisions.record.recordings.rules import voices_of
 
 if TYPE_CHECKING:
     from hub.fanout import Fanout

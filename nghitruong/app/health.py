@@ -23,7 +23,9 @@ async def monitor_health(site: Site) -> None:
 
 
 def _run(site: Site, stopped: Event) -> None:
-    from office.admin.health.monitor import HealthMonitor  # not needed at the hub's start
+    from office.administration.admin.health.monitor import (
+        HealthMonitor,  # not needed at the hub's start
+    )
 
     monitor = HealthMonitor(site)
     while not stopped.is_set():

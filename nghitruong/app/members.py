@@ -26,8 +26,8 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 
 if TYPE_CHECKING:
-    from office.meetings.refresh import MemberRefresher
-    from office.personnel.following import ResultFollower
+    from office.decisions.personnel.following import ResultFollower
+    from office.sessions.meetings.refresh import MemberRefresher
 
 log = logging.getLogger(__name__)
 
@@ -66,7 +66,7 @@ async def _follow_suspensions(site: Site) -> None:
 
 
 def _record_suspensions(site: Site, meetings: dict[int, Meeting]) -> None:
-    from office.meetings.suspensions import follow_suspensions
+    from office.sessions.meetings.suspensions import follow_suspensions
 
     follow_suspensions(site, meetings)
 
@@ -93,22 +93,22 @@ def _decides_on_people(meeting: Meeting) -> bool:
 
 
 def _load_follower(site: Site) -> ResultFollower:
-    from office.personnel.following import ResultFollower
+    from office.decisions.personnel.following import ResultFollower
 
     return ResultFollower(site)
 
 
 def _load_refresher(site: Site) -> MemberRefresher:
-    from office.meetings.refresh import MemberRefresher
+    from office.sessions.meetings.refresh import MemberRefresher
 
     return MemberRefresher(site)
 
 
 def _refresh_excuses(site: Site, compared: dict[int, int]) -> None:
     """Enter replies that are older than a sitting or a list. `compared` has each last event."""
-    from office.convening import queries as convening
-    from office.invitations import queries as invitations
-    from office.meetings.excuses import record_excuses
+    from office.planning.convening import queries as convening
+    from office.planning.invitations import queries as invitations
+    from office.sessions.meetings.excuses import record_excuses
 
     for number, meeting in site.sessions.meetings().items():
         if meeting.deleted or has_begun(meeting) or compared.get(number) == meeting.number:
@@ -124,7 +124,7 @@ def refuse_against_roster(site: Site, number: int, meeting: Meeting, command: Co
     """Raise UserError if the command changes a delegate of a session that follows the roster."""
     if has_begun(meeting) or not isinstance(command, AddPerson | ChangePerson | EndMandate):
         return
-    from office.session.membership.following import refuse_off_roster
+    from office.sessions.session.membership.following import refuse_off_roster
 
     if isinstance(command, EndMandate):
         person = without_mandate(meeting.people[command.person])

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.web.users import Site
 
 if TYPE_CHECKING:
-    from office.paperwork.journal_updates import JournalUpdater
+    from office.papers.paperwork.journal_updates import JournalUpdater
 
 log = logging.getLogger(__name__)
 
@@ -40,15 +40,15 @@ def _run(site: Site, stopped: Event) -> None:
 
 
 def _is_any_queued(site: Site) -> bool:
-    from office.paperwork.tables import journal_updates  # a hub starts without the office
+    from office.papers.paperwork.tables import journal_updates  # a hub starts without the office
 
     with site.office.connect() as connection:
         return connection.scalar(select(journal_updates.c.paper).limit(1)) is not None
 
 
 def load_updater(site: Site) -> JournalUpdater:
-    from office.convening.amending import SESSION
-    from office.paperwork.journal_updates import JournalUpdater
-    from office.proceedings.amending import NOTES
+    from office.oversight.proceedings.amending import NOTES
+    from office.papers.paperwork.journal_updates import JournalUpdater
+    from office.planning.convening.amending import SESSION
 
     return JournalUpdater(site, (SESSION, NOTES))

@@ -89,10 +89,10 @@ class PortalNotes:
         self._all_noted.set()
 
     def _note(self, number: int, meeting: Meeting) -> None:
-        from office.documents import closed_notes  # a hub starts without the office
-        from office.ledger.sync import drop_withdrawn
-        from office.publishing.sessions import journal_notes
-        from office.publishing.weeks import sittings
+        from office.oversight.ledger.sync import drop_withdrawn
+        from office.public.publishing.sessions import journal_notes
+        from office.public.publishing.weeks import sittings
+        from office.sessions.documents import closed_notes  # a hub starts without the office
 
         closed_notes.note(self._office, number, meeting)
         self._noted.add(number)
@@ -101,9 +101,9 @@ class PortalNotes:
         drop_withdrawn(self._office, number, meeting)
 
     def _catch_up(self) -> bool:
-        from office.documents import closed_notes
-        from office.publishing.sessions import earlier_minutes, journal_notes
-        from office.publishing.weeks import sittings
+        from office.public.publishing.sessions import earlier_minutes, journal_notes
+        from office.public.publishing.weeks import sittings
+        from office.sessions.documents import closed_notes
 
         closed_notes.queue_catch_up(self._office, self._journals, self._noted)
         earlier_minutes.queue_mending(self._office)

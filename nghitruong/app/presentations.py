@@ -12,7 +12,7 @@ from hub.meeting.deadlines import derived_id
 from hub.meeting.sitting.presentations import StopPresenting
 from hub.processor import MeetingProcessor
 from nghitruong.app.live import LiveMeeting
-from office.documents.presenting.presentable import is_presentable
+from office.sessions.documents.presenting.presentable import is_presentable
 
 POLL_SECONDS = 1.0
 

@@ -40,10 +40,10 @@ def refuse_signed(office: Engine, session: int, meeting: Meeting, command: Comma
 
 def _signatures(office: Engine, session: int, items: set[str]) -> tuple[list[bool], bool]:
     """Return whether each resolution of these items is signed, and whether another paper is."""
-    from office.outgoing.operations import State  # a hub starts without the office
-    from office.outgoing.tables import outgoing
-    from office.record.resolutions.store import subject_of
-    from office.record.resolutions.tables import resolutions, texts
+    from office.decisions.record.resolutions.store import subject_of
+    from office.decisions.record.resolutions.tables import resolutions, texts
+    from office.papers.outgoing.operations import State  # a hub starts without the office
+    from office.papers.outgoing.tables import outgoing
 
     states = State.SIGNED, State.NUMBERED, State.ISSUED
     papers = select(outgoing.c.subject).filter_by(session=session)

@@ -19,9 +19,9 @@ from hub.catalogue import terminal_language, text
 from hub.clock import Clock, machine_time
 from hub.locks import try_lock
 from hub.settings import Settings
-from office.agenda.upgrade import link_released_items
 from office.kit.database.engine import migrate_on_first_use
 from office.kit.rights.closed_accounts import copy_closed_accounts
+from office.planning.agenda.upgrade import link_released_items
 
 LOCK_FILE = "serving.lock"
 CHECKED_AT_ONCE = 32 << 20  # bytes; a larger file is checked after startup

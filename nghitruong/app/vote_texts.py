@@ -19,7 +19,7 @@ from hub.meeting.votes.texts import RecordVoteTexts, text_items
 from hub.meeting.votes.votes import OVER
 from hub.processor import MeetingProcessor
 from nghitruong.app.live import LiveMeeting
-from office.documents.vote_texts import find_texts
+from office.sessions.documents.vote_texts import find_texts
 
 POLL_SECONDS = 1.0
 

@@ -25,13 +25,13 @@ from nghitruong.cli import (
 )
 from nghitruong.cli.export import audit_export, select_session_in
 from nghitruong.cli.verify import place_of
+from office.decisions.record.account import Part
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
 from office.kit.database.engine import open_office
-from office.record.account import Part
 
 if TYPE_CHECKING:
-    from office.record.archive.folder import Summary
+    from office.decisions.record.archive.folder import Summary
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -70,7 +70,7 @@ def run(arguments: Namespace) -> int:
 
 
 def _write(arguments: Namespace, number: int, folder: Path) -> Summary:
-    from office.record.archive.folder import write_archive  # slow to load
+    from office.decisions.record.archive.folder import write_archive  # slow to load
 
     settings, part = (
         load_office_settings(arguments.data),
@@ -108,8 +108,8 @@ def as_backup(archive: Path, target: Settings) -> Iterator[Path]:
     """Give an archive as a data folder. Its recordings follow once that has been restored."""
     from hub.settings import Settings
     from nghitruong.cli.import_record import ImportRecord
-    from office.record.archive.recordings import put_back
-    from office.record.archive.restore import unpack
+    from office.decisions.record.archive.recordings import put_back
+    from office.decisions.record.archive.restore import unpack
 
     target.data_dir.mkdir(mode=0o700, parents=True, exist_ok=True)
     with TemporaryDirectory(dir=target.data_dir, prefix=".unpacking-") as folder:

@@ -50,7 +50,12 @@ from nghitruong.cli.verify import (
     print_results,
     report_mismatch,
 )
-from office.admin.backups.operations import BackupRun, CannotEncrypt, TidyResult, recovery_state
+from office.administration.admin.backups.operations import (
+    BackupRun,
+    CannotEncrypt,
+    TidyResult,
+    recovery_state,
+)
 
 OLD = 1
 NOTED_SECONDS = 5.0

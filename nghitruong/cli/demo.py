@@ -38,7 +38,7 @@ from nghitruong.demo.web.arrival import Arrival
 from nghitruong.demo.web.pages import DemoPages, start_address
 from nghitruong.demo.zalo import with_zalo
 from nghitruong.demo.zalo_account import connect_simulated_zalo
-from office.exchange.simulator.state import prepare
+from office.papers.exchange.simulator.state import prepare
 
 END_SECONDS = 5.0
 LOG, STDERR = "demo.log", 2

@@ -31,8 +31,8 @@ from nghitruong.cli import (
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.folder_check import folder_problem
 from nghitruong.province.settings import FILE as PROVINCE_FILE
-from office.admin.health.checks import CHECKS
-from office.admin.health.findings import (
+from office.administration.admin.health.checks import CHECKS
+from office.administration.admin.health.findings import (
     Finding,
     Report,
     Status,
@@ -41,11 +41,11 @@ from office.admin.health.findings import (
     summarize,
     with_status,
 )
-from office.admin.health.installation import Installation
-from office.admin.health.measures import LevelReport, assess_level
-from office.admin.health.runner import TIMEOUT, run_checks
-from office.admin.health.support import support_file
-from office.admin.health.tables import health_problem
+from office.administration.admin.health.installation import Installation
+from office.administration.admin.health.measures import LevelReport, assess_level
+from office.administration.admin.health.runner import TIMEOUT, run_checks
+from office.administration.admin.health.support import support_file
+from office.administration.admin.health.tables import health_problem
 
 PROBLEMS_FOUND = 1
 SCAN_SECONDS = 20.0

@@ -27,8 +27,8 @@ from nghitruong.cli.import_record import ImportRecord
 from office.kit.priority import lower_priority
 
 if TYPE_CHECKING:
-    from office.documents.intake.guessing.items import Point
-    from office.documents.intake.unattended import Result, UnattendedImport
+    from office.sessions.documents.intake.guessing.items import Point
+    from office.sessions.documents.intake.unattended import Result, UnattendedImport
 
 SOME_FAILED = 1
 FIRST_SESSION = 1  # the number that a new record gives
@@ -54,10 +54,10 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Say what became of each file; 1 if any could not be read. Asked again, it adds nothing."""
-    from office.documents.intake.agenda import store_agenda
-    from office.documents.intake.operations import Delivery
-    from office.documents.intake.unattended import UnattendedImport
     from office.kit.database.engine import open_office
+    from office.sessions.documents.intake.agenda import store_agenda
+    from office.sessions.documents.intake.operations import Delivery
+    from office.sessions.documents.intake.unattended import UnattendedImport
 
     settings, files = load_office_settings(arguments.data), _files(arguments.paths)
     known = _agenda(settings, arguments)
@@ -80,7 +80,7 @@ def run(arguments: Namespace) -> int:
 
 
 def _files(paths: list[Path]) -> list[tuple[Path, str]]:
-    from office.documents.intake.unattended import files_under
+    from office.sessions.documents.intake.unattended import files_under
 
     for entry in paths:
         try:
@@ -94,7 +94,7 @@ def _files(paths: list[Path]) -> list[tuple[Path, str]]:
 
 def _agenda(settings: Settings, arguments: Namespace) -> tuple[int, list[Point]] | None:
     """Return the session and its items; None if there is none yet and none is needed."""
-    from office.documents.intake.agenda import points_of
+    from office.sessions.documents.intake.agenda import points_of
 
     with ExitStack() as closing:
         record = ImportRecord(settings, closing)
@@ -134,10 +134,10 @@ def _declared(count: int, issuing: bool) -> bool:
 @contextmanager
 def _working(office: Engine, settings: Settings) -> Iterator[Event]:
     """Be a worker for the documents meanwhile; a hub's own may share the work."""
-    from office.documents.intake.auto_file import SORT
-    from office.documents.pipeline.slice import SLICE
     from office.kit.jobs.worker import Worker
     from office.kit.registry import secrecy_slices
+    from office.sessions.documents.intake.auto_file import SORT
+    from office.sessions.documents.pipeline.slice import SLICE
 
     secrecy_slices()  # or indexing the first page would import them under the write lock
     worker = Worker(office, settings, [*SLICE.jobs, SORT])

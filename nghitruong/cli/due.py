@@ -14,10 +14,10 @@ from nghitruong.cli import (
     load_settings,
     terminal_language,
 )
-from office.deadlines.rules import Due
+from office.council.deadlines.rules import Due
 
 if TYPE_CHECKING:
-    from office.deadlines.calculator import Deadlines
+    from office.council.deadlines.calculator import Deadlines
 
 MOST_DAYS = 3660
 LAST_YEAR = 2100  # for which the holidays are known
@@ -34,7 +34,7 @@ def add_parser(subparsers: Subparsers) -> None:
 
 
 def run(arguments: Namespace) -> int:
-    from office.kit.tables.cells import as_date
+    from office.kit.tabular.cells import as_date
 
     start = as_date(arguments.start)[0]
     if start is None or start.year > LAST_YEAR:
@@ -48,7 +48,7 @@ def run(arguments: Namespace) -> int:
 
 def _deadlines(settings: Settings) -> Deadlines:
     from db.engine import OFFICE_FILE
-    from office.deadlines.calculator import Deadlines
+    from office.council.deadlines.calculator import Deadlines
     from office.kit.database.engine import open_office
 
     if not settings.database_url and not (settings.data_dir / OFFICE_FILE).exists():
@@ -62,7 +62,7 @@ def _deadlines(settings: Settings) -> Deadlines:
 
 
 def _due(deadlines: Deadlines, start: date, arguments: Namespace) -> Due:
-    from office.deadlines.rules import Rule
+    from office.council.deadlines.rules import Rule
 
     if arguments.rule is not None:
         known = dict.fromkeys(rule.code for rule in deadlines.rules)

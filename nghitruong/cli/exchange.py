@@ -74,8 +74,8 @@ def _add(parser: ArgumentParser, name: str, **more: Any) -> None:
 
 def check(arguments: Namespace) -> int:
     """Ask the end what waits, and take nothing."""
-    from office.exchange.ends.edoc import EdocEnd
-    from office.exchange.ends.factory import open_end
+    from office.papers.exchange.ends.edoc import EdocEnd
+    from office.papers.exchange.ends.factory import open_end
 
     settings = load_office_settings(arguments.data)
     if (end := open_end(settings)) is None:
@@ -107,9 +107,9 @@ def _holds_data(folder: Path) -> bool:
 
 
 def simulate(arguments: Namespace) -> int:
-    from office.exchange.simulator.directory import NATIONAL
-    from office.exchange.simulator.server import Simulator
-    from office.exchange.simulator.state import prepare
+    from office.papers.exchange.simulator.directory import NATIONAL
+    from office.papers.exchange.simulator.server import Simulator
+    from office.papers.exchange.simulator.state import prepare
 
     try:
         prepare(arguments.state)
@@ -129,9 +129,9 @@ def simulate(arguments: Namespace) -> int:
 
 
 def faults(arguments: Namespace) -> int:
-    from office.exchange.simulator import gateway, vdxp
-    from office.exchange.simulator.faults import Faults, set_faults
-    from office.exchange.simulator.state import FILE
+    from office.papers.exchange.simulator import gateway, vdxp
+    from office.papers.exchange.simulator.faults import Faults, set_faults
+    from office.papers.exchange.simulator.state import FILE
 
     routes = (*vdxp.OPERATIONS, *gateway.ROUTES, gateway.TOKEN_PATH)
     operations = sorted({route.rpartition("/")[2] for route in routes})

@@ -12,8 +12,8 @@ import msgspec
 
 from hub.catalogue import text
 from nghitruong.cli import CommandError, terminal_language
-from office.exchange.edxml.faults import LIMIT, BadPackage
-from office.exchange.edxml.messages import Attachment, Document, Message
+from office.papers.exchange.edxml.faults import LIMIT, BadPackage
+from office.papers.exchange.edxml.messages import Attachment, Document, Message
 
 
 def run(arguments: Namespace) -> int:
@@ -37,7 +37,7 @@ def run(arguments: Namespace) -> int:
 
 
 def _message(file: Path, folder: Path, strict: bool) -> Message:
-    from office.exchange.edxml.reader import read
+    from office.papers.exchange.edxml.reader import read
 
     try:
         with file.open("rb") as source:

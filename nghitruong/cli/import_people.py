@@ -8,10 +8,10 @@ from hub.catalogue import text
 from hub.meeting.sitting.session import Plan
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.import_report import print_message
-from office.session.matching.rules import NEW, Doubt, ExistingPerson, match_people
+from office.sessions.session.matching.rules import NEW, Doubt, ExistingPerson, match_people
 
 if TYPE_CHECKING:
-    from office.session.importing.placement import Placement
+    from office.sessions.session.importing.placement import Placement
 
 
 def add_answers(parser: ArgumentParser) -> None:

@@ -7,11 +7,11 @@ from hub.meeting.sitting.outline import Outline
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.import_report import print_message, print_question
 from office.kit.preview.rules import allowed_answers
-from office.kit.tables.review import Choice, Question, Review
-from office.session.importing.labels import labels_in
+from office.kit.tabular.review import Choice, Question, Review
+from office.sessions.session.importing.labels import labels_in
 
 if TYPE_CHECKING:
-    from office.session.importing.placement import Placement
+    from office.sessions.session.importing.placement import Placement
 
 STOP = Choice("stop", "cli.import_stop")
 MOSTLY = 3 / 4  # a list that is shorter than this of the stored one may be one group's

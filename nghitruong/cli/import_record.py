@@ -28,16 +28,21 @@ from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
 from hub.settings import Settings
 from nghitruong.cli import has_record
+from office.council.roster.queries import roster_on, roster_spans
+from office.council.roster.rules import Roster
 from office.kit.preview.layouts import LayoutStore
-from office.kit.tables.review import Layout
-from office.roster.queries import roster_on, roster_spans
-from office.roster.rules import Roster
-from office.session.importing.labels import KIND
-from office.session.importing.placement import NO_ROSTER, Placement, RosterDays, lists_offered
-from office.session.matching.rules import ExistingPerson, existing_people
-from office.session.membership.queries import known_people
-from office.session.settings.rule_set import RuleSet
-from office.session.settings.store import COUNCIL, saved_rules
+from office.kit.tabular.review import Layout
+from office.sessions.session.importing.labels import KIND
+from office.sessions.session.importing.placement import (
+    NO_ROSTER,
+    Placement,
+    RosterDays,
+    lists_offered,
+)
+from office.sessions.session.matching.rules import ExistingPerson, existing_people
+from office.sessions.session.membership.queries import known_people
+from office.sessions.session.settings.rule_set import RuleSet
+from office.sessions.session.settings.store import COUNCIL, saved_rules
 
 
 class ImportRecord:

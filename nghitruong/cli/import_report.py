@@ -9,14 +9,14 @@ from hub.meeting.state.meeting import Meeting
 from nghitruong.cli import terminal_language
 from office.kit.preview.groups import MAX_INDIVIDUAL_WARNINGS, group_problems, left_out
 from office.kit.preview.rules import reused_signatures
-from office.kit.tables.messages import format_location, format_problem, format_severity
-from office.kit.tables.problems import Severity
-from office.kit.tables.review import Question, Review, SeenRow, SeenTable
-from office.session.importing.changes import changes, format_sitting
-from office.session.importing.differences import differences
+from office.kit.tabular.messages import format_location, format_problem, format_severity
+from office.kit.tabular.problems import Severity
+from office.kit.tabular.review import Question, Review, SeenRow, SeenTable
+from office.sessions.session.importing.changes import changes, format_sitting
+from office.sessions.session.importing.differences import differences
 
 if TYPE_CHECKING:
-    from office.session.reading import Reading
+    from office.sessions.session.reading import Reading
 
 
 def print_message(key: str, **values: object) -> None:

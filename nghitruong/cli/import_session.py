@@ -24,12 +24,12 @@ from nghitruong.cli.import_questions import accept, print_questions
 from nghitruong.cli.import_record import ImportRecord
 from nghitruong.cli.import_report import print_changes, print_message, print_problems, print_summary
 from office.kit.preview.rules import layouts_to_save
-from office.kit.tables.review import Decisions
-from office.session.importing.defaults import complete_plan
-from office.session.importing.differences import changes_nothing
-from office.session.importing.placement import SEPARATE, Placement, find_placement
-from office.session.membership.plans import off_roster
-from office.session.reading import Source, open_source
+from office.kit.tabular.review import Decisions
+from office.sessions.session.importing.defaults import complete_plan
+from office.sessions.session.importing.differences import changes_nothing
+from office.sessions.session.importing.placement import SEPARATE, Placement, find_placement
+from office.sessions.session.membership.plans import off_roster
+from office.sessions.session.reading import Source, open_source
 
 MAX_BYTES = 32 * 1024 * 1024
 

@@ -30,7 +30,7 @@ from office.kit.priority import lower_priority
 if TYPE_CHECKING:
     from sqlalchemy import Engine
 
-    from office.library.act_import.folders import Result
+    from office.decisions.library.act_import.folders import Result
 
 SOME_FAILED = 1
 NOTHING_FOUND = 1  # as with grep
@@ -56,7 +56,7 @@ def add_parser(subparsers: Subparsers) -> None:
 def run_import(arguments: Namespace) -> int:
     """Say what became of each file. Run again, it goes on where it stopped."""
     from nghitruong.cli.import_record import ImportRecord
-    from office.documents.intake.unattended import files_under
+    from office.sessions.documents.intake.unattended import files_under
 
     settings = load_office_settings(arguments.data)
     missing = [(entry, str(entry)) for entry in arguments.paths if not entry.exists()]
@@ -82,7 +82,7 @@ def run_import(arguments: Namespace) -> int:
 
 
 def run_list(arguments: Namespace) -> int:
-    from office.library.listing import list_acts
+    from office.decisions.library.listing import list_acts
 
     acts = _in_office(load_office_settings(arguments.data), list_acts)
     if arguments.json:
@@ -133,8 +133,8 @@ def _in_office(settings: Settings, work: Callable[[Engine, Settings], list[Any]]
 
 
 def _import(files: list[tuple[Path, str]], office: Engine, settings: Settings) -> list[Result]:
+    from office.decisions.library.act_import.folders import import_files
     from office.kit.registry import slices
-    from office.library.act_import.folders import import_files
 
     with progress.step("progress.opening"):
         slices()  # else the first change would load them while it holds the office's write lock
@@ -150,7 +150,7 @@ def _import(files: list[tuple[Path, str]], office: Engine, settings: Settings) -
 
 
 def _search(question: str, office: Engine, settings: Settings) -> list[dict[str, Any]]:
-    from office.library.listing import list_passages
+    from office.decisions.library.listing import list_passages
 
     _update_index(office, settings, MAX_ENCODED_BY_SEARCH)
     with progress.step("progress.library_search"):
@@ -158,9 +158,9 @@ def _search(question: str, office: Engine, settings: Settings) -> list[dict[str,
 
 
 def _update_index(office: Engine, settings: Settings, limit: int = sys.maxsize) -> None:
-    from office.library.indexing import index_missing
-    from office.library.search.meaning import count_unencoded, encode_batch
-    from office.similarity.process import ModelUnavailable
+    from office.decisions.library.indexing import index_missing
+    from office.decisions.library.search.meaning import count_unencoded, encode_batch
+    from office.text.similarity.process import ModelUnavailable
 
     index_missing(office)
     if (count := count_unencoded(office, settings)) > limit:

@@ -58,12 +58,12 @@ def run(arguments: Namespace) -> int:
 
 @progress.step("progress.minutes")
 def _made(settings: Settings, number: int) -> tuple[str, dict[str, bytes]]:
+    from office.decisions.record.annexes import annex_files
+    from office.decisions.record.loader import account_in
+    from office.decisions.record.minutes.files import minutes_files
     from office.kit.council.profile import call_with_profile
     from office.kit.council.store import load_profile
     from office.kit.database.engine import open_office
-    from office.record.annexes import annex_files
-    from office.record.loader import account_in
-    from office.record.minutes.files import minutes_files
 
     office = open_office(settings.data_dir, settings.database_url)
     try:

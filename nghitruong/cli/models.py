@@ -17,11 +17,11 @@ from nghitruong.cli import (
     path,
     terminal_language,
 )
-from office.admin.models.install import install_choice, install_paths
-from office.ml_models import store
-from office.ml_models.archive import pack
-from office.ml_models.choices import PURPOSES, Choice, choices_for
-from office.ml_models.status import ModelStatus, model_status
+from office.administration.admin.models.install import install_choice, install_paths
+from office.text.ml_models import store
+from office.text.ml_models.archive import pack
+from office.text.ml_models.choices import PURPOSES, Choice, choices_for
+from office.text.ml_models.status import ModelStatus, model_status
 
 type Action = Callable[[Settings, Namespace], None]
 

@@ -58,7 +58,7 @@ def run(arguments: Namespace) -> int:
 
 
 def _content(file: Path) -> bytes:
-    from office.kit.tables.limits import FILE_LIMIT
+    from office.kit.tabular.limits import FILE_LIMIT
 
     try:
         with file.open("rb") as opened:
@@ -70,11 +70,11 @@ def _content(file: Path) -> bytes:
 @progress.step("progress.reading")
 def _read(office: Engine, file: Path, content: bytes) -> ImportDraft:
     from hub.clock import machine_time
+    from office.casework.petitions.importing.importer import reader_of
     from office.kit.imports.draft import ImportDraft
-    from office.kit.tables.isolation import read_in_child
-    from office.kit.tables.messages import format_problem
-    from office.kit.tables.problems import Unreadable
-    from office.petitions.importing.importer import reader_of
+    from office.kit.tabular.isolation import read_in_child
+    from office.kit.tabular.messages import format_problem
+    from office.kit.tabular.problems import Unreadable
 
     reader = reader_of(office, terminal_language(), machine_time())
     try:
@@ -92,9 +92,9 @@ def _store(office: Engine, draft: ImportDraft) -> int:
     from hub.auth.audit import ActingUser
     from hub.clock import machine_time
     from hub.meeting.base import HUB_ACTOR
+    from office.casework.petitions.importing.operations import store
     from office.kit.acts.bulk import JOB_BATCH_SIZE
     from office.kit.changes import change
-    from office.petitions.importing.operations import store
 
     lines, added = [record.values for record in draft.records.values()], 0
     with progress.step("progress.rows", len(lines)) as step:
@@ -107,8 +107,8 @@ def _store(office: Engine, draft: ImportDraft) -> int:
 
 def _remarks(draft: ImportDraft) -> list[dict[str, Any]]:
     """Return the errors and warnings, each question with its answer, and tables not read."""
-    from office.kit.tables.messages import format_location, format_problem
-    from office.kit.tables.problems import Problem, Severity
+    from office.kit.tabular.messages import format_location, format_problem
+    from office.kit.tabular.problems import Problem, Severity
 
     language = terminal_language()
     grave = (problem for problem in draft.problems if problem.severity is not Severity.NOTE)

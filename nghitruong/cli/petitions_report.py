@@ -38,8 +38,8 @@ def run(arguments: Namespace) -> int:
 
 def _totals(connection: Connection, raw_value: str | None, language: str) -> dict[str, Any]:
     from hub.clock import localtime, machine_time
-    from office.kit.tables.words import normalize_text
-    from office.petitions.report.figures import Figures, rounds, totals
+    from office.casework.petitions.report.figures import Figures, rounds, totals
+    from office.kit.tabular.words import normalize_text
 
     known, round = rounds(connection), raw_value
     if raw_value is not None and raw_value not in known:
@@ -55,7 +55,7 @@ def _totals(connection: Connection, raw_value: str | None, language: str) -> dic
 
 
 def _told(counted: dict[str, Any], language: str) -> str:
-    from office.petitions.report.paper import share
+    from office.casework.petitions.report.paper import share
 
     total = counted["total"]
     lines = [f"{text(language, 'report.count_total')}: {total}"]

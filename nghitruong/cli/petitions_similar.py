@@ -14,7 +14,7 @@ from nghitruong.cli.petitions import act_parser
 if TYPE_CHECKING:
     from sqlalchemy import Engine
 
-    from office.petitions.likeness.suggestions import Suggestion
+    from office.casework.petitions.likeness.suggestions import Suggestion
 
 
 def add_parser(acts: Subparsers) -> None:
@@ -27,7 +27,7 @@ def add_parser(acts: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     from db.engine import OFFICE_FILE
     from office.kit.database.engine import open_office
-    from office.kit.tables.cells import tidy
+    from office.kit.tabular.cells import tidy
 
     if not (query := tidy(arguments.text)):
         raise CommandError("cli.petitions_similar_empty")
@@ -48,10 +48,10 @@ def run(arguments: Namespace) -> int:
 
 
 def _search(office: Engine, settings: Settings, query: str, place: str) -> list[Suggestion]:
-    from office.ml_models.processor import processor_is_too_old
-    from office.petitions.likeness import meaning
-    from office.petitions.likeness.suggestions import suggest
-    from office.similarity.process import ModelUnavailable
+    from office.casework.petitions.likeness import meaning
+    from office.casework.petitions.likeness.suggestions import suggest
+    from office.text.ml_models.processor import processor_is_too_old
+    from office.text.similarity.process import ModelUnavailable
 
     try:
         meaning.index_missing(office, settings)

@@ -95,8 +95,8 @@ def _explaining(run: Callable[[Namespace], int], arguments: Namespace) -> int:
 
 def init(arguments: Namespace) -> int:
     from hub.auth import recovery
+    from office.administration.profile.rules import parse_name
     from office.kit.council.profile import CouncilLevel
-    from office.profile.rules import parse_name
 
     if parse_name(arguments.name)[0] not in (CouncilLevel.PROVINCE, CouncilLevel.CITY):
         raise UserError("province.not_a_province", name=arguments.name)

@@ -22,7 +22,7 @@ from nghitruong.province.nginx import find_nginx, running_nginx
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from nghitruong.province.settings import ProvinceSettings
-from office.exchange.simulator.bodies import DEMO_COUNCIL
+from office.papers.exchange.simulator.bodies import DEMO_COUNCIL
 
 DOMAIN = "localhost"  # browsers take every name under it for this machine
 

@@ -77,7 +77,7 @@ def render_file(
 def load_verdicts(data: Path, session: int, today: date, language: str) -> dict[str, VerdictRecord]:
     """Return the ledger's verdicts by promise, or none without a readable office database."""
     from office.kit.database.engine import open_office
-    from office.ledger.verdicts import describe, judged_promises
+    from office.oversight.ledger.verdicts import describe, judged_promises
 
     database_url = load_settings(data).database_url
     if not database_url and not (data / OFFICE_FILE).exists():

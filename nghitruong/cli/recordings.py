@@ -23,8 +23,8 @@ from nghitruong.cli import (
 )
 from nghitruong.cli.export import select_session_in
 from nghitruong.cli.verify import place_of, report_mismatch
+from office.decisions.record.recordings.rules import AudioTimeline, plan_of
 from office.kit.priority import lower_priority
-from office.record.recordings.rules import AudioTimeline, plan_of
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -13,9 +13,13 @@ from hub.record.restore import install_record
 from hub.record.transfer import TransferError
 from hub.settings import FILE, Settings
 from nghitruong.cli.restore import fill_database, lock_folder
-from office.admin.backups import extras
-from office.admin.backups.restoring import MOUNT_FILE, REPLACE_ACCOUNTS_FILE, is_empty
-from office.admin.backups.trusted import restore_trusted
+from office.administration.admin.backups import extras
+from office.administration.admin.backups.restoring import (
+    MOUNT_FILE,
+    REPLACE_ACCOUNTS_FILE,
+    is_empty,
+)
+from office.administration.admin.backups.trusted import restore_trusted
 from office.kit.database.backup import backup_store, copy_office, has_changes
 
 BEGUN = "begun"

@@ -55,13 +55,13 @@ from nghitruong.cli.verify import (
     report_mismatch,
     witness_of,
 )
-from office.admin.backups import extras
-from office.admin.backups.damage import verify_for_restore
-from office.admin.backups.portable import forget_old_place, stage_settings
-from office.admin.backups.repeating.newer import replaced_places
-from office.admin.backups.repeating.staged import CaughtUp, catch_up
-from office.admin.backups.restoring import log_restore
-from office.admin.backups.trusted import restore_trusted
+from office.administration.admin.backups import extras
+from office.administration.admin.backups.damage import verify_for_restore
+from office.administration.admin.backups.portable import forget_old_place, stage_settings
+from office.administration.admin.backups.repeating.newer import replaced_places
+from office.administration.admin.backups.repeating.staged import CaughtUp, catch_up
+from office.administration.admin.backups.restoring import log_restore
+from office.administration.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
 from office.kit.database.verify import VerifiedOffice
 

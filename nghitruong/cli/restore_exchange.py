@@ -9,7 +9,7 @@ from db.engine import OFFICE_FILE, read_only_engine
 from hub.catalogue import text
 from hub.record import backups
 from nghitruong.cli import terminal_language
-from office.exchange.tables import inbox, outbox
+from office.papers.exchange.tables import inbox, outbox
 
 
 def has_exchanged(folder: Path) -> bool:

@@ -14,8 +14,8 @@ from hub.auth import keys
 from hub.catalogue import text
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.copy import is_folder, without_secret
-from office.admin.backups.repeating.newer import Place
-from office.admin.backups.repeating.staged import CaughtUp
+from office.administration.admin.backups.repeating.newer import Place
+from office.administration.admin.backups.repeating.staged import CaughtUp
 
 
 def newer_place(named: str) -> Place:

@@ -21,7 +21,7 @@ NOTHING_FOUND = 1  # as grep ends
 
 
 def add_parser(subparsers: Subparsers) -> None:
-    from office.documents.rules import Kind
+    from office.sessions.documents.rules import Kind
 
     parser = command_parser(subparsers, "search", run)
 
@@ -55,11 +55,11 @@ def run(arguments: Namespace) -> int:
 
 
 def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
-    from office.documents.access import KEEPERS, Reader, findable
-    from office.documents.fulltext.results import path_of
-    from office.documents.fulltext.search import find
     from office.kit.database.engine import open_office
     from office.kit.search.rules import clean_query, is_too_long, parse, snippet
+    from office.sessions.documents.access import KEEPERS, Reader, findable
+    from office.sessions.documents.fulltext.results import path_of
+    from office.sessions.documents.fulltext.search import find
 
     if is_too_long(" ".join(arguments.text)):
         print(text(terminal_language(), "reader.too_long"), file=sys.stderr)
@@ -80,8 +80,8 @@ def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
 
 def _filters(arguments: Namespace) -> Any:
     from hub.errors import UserError
-    from office.documents.fulltext.results import day_in
-    from office.documents.fulltext.search import Filters
+    from office.sessions.documents.fulltext.results import day_in
+    from office.sessions.documents.fulltext.search import Filters
 
     try:
         first, last = day_in(arguments.first_day), day_in(arguments.last_day)

@@ -40,7 +40,7 @@ from nghitruong.cli.folder_check import folder_problem
 from nghitruong.cli.run_server import run_server
 from nghitruong.cli.serve_command import settings_of
 from nghitruong.demo.office import install_demo_hooks
-from office.admin.audit.settings_file import log_hub_settings
+from office.administration.admin.audit.settings_file import log_hub_settings
 
 Callback = Callable[[], None]
 Work = Callable[[], Coroutine[None, None, None]]

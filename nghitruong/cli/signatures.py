@@ -29,8 +29,8 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """End with 0 only if the file is unchanged and every signer is trusted."""
-    from office.signing.report import Verdict
-    from office.signing.verification import check_pdf
+    from office.papers.signing.report import Verdict
+    from office.papers.signing.verification import check_pdf
 
     if arguments.roots and not arguments.roots.is_dir():
         raise CommandError("cli.signatures_no_folder", folder=arguments.roots)

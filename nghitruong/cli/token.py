@@ -31,8 +31,8 @@ def add_parser(subparsers: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     origin = _origin(arguments.hub)
     try:
-        from office.signing.token.agent import Agent
-        from office.signing.token.device import Device
+        from office.papers.signing.token.agent import Agent
+        from office.papers.signing.token.device import Device
     except ModuleNotFoundError as missing:
         raise CommandError("cli.token_extra") from missing
     try:

@@ -40,12 +40,12 @@ def run_worker(settings: Settings, *, until_idle: bool = False, watched: bool = 
 
 def _serve(settings: Settings, until_idle: bool, watched: bool) -> int:
     gc.disable()  # what is loaded stays, and to look for garbage in it takes a sixth of the start
-    from office.exchange import outbox
     from office.kit.database.engine import open_office
     from office.kit.jobs.worker import Worker
     from office.kit.registry import job_kinds
     from office.kit.rights.closed_accounts import refresh_closed_accounts
     from office.kit.stored_settings.store import current_settings
+    from office.papers.exchange import outbox
 
     install_demo_hooks()
     kinds = job_kinds().values()

@@ -6,9 +6,9 @@ from contextlib import contextmanager
 from msgspec.structs import replace
 
 from hub.settings import Settings
-from office.exchange.simulator.bodies import DEMO_COUNCIL
-from office.exchange.simulator.server import running
-from office.exchange.simulator.wire import SYSTEM_ID
+from office.papers.exchange.simulator.bodies import DEMO_COUNCIL
+from office.papers.exchange.simulator.server import running
+from office.papers.exchange.simulator.wire import SYSTEM_ID
 
 FOLDER, POLL_SECONDS = "axis", 10
 

@@ -8,20 +8,20 @@ from db.engine import write
 from hub.clock import localtime
 from hub.settings import Settings
 from nghitruong.demo.office.registers import CLERK
-from office.centre.sharing import operations as sharing
-from office.centre.sharing.counting import count_totals
-from office.exchange.level_messages import TOTALS
-from office.exchange.outbox import wake
-from office.exchange.passing.commune import pass_up
-from office.exchange.rounds import ROUND
+from office.casework.petitions import store
+from office.casework.petitions.directory import Directory
+from office.casework.petitions.passing.commune import pass_up
+from office.casework.petitions.rules import Level, Source, State
 from office.kit.changes import Change, change
 from office.kit.council.profile import call_with_profile, current_profile
 from office.kit.council.store import load_profile
 from office.kit.jobs.queue import schedule
 from office.kit.jobs.worker import Worker
-from office.petitions import store
-from office.petitions.directory import Directory
-from office.petitions.rules import Level, Source, State
+from office.oversight.centre.sharing import operations as sharing
+from office.oversight.centre.sharing.counting import count_totals
+from office.papers.exchange.level_messages import TOTALS
+from office.papers.exchange.outbox import wake
+from office.papers.exchange.rounds import ROUND
 
 DAY = timedelta(days=1)
 # Each commune passes up another one, so that the province sees no duplicates.

@@ -34,7 +34,7 @@ def _key() -> Key:
     """Return the test key that every account has."""
     from cryptography.hazmat.primitives.serialization import pkcs12
 
-    from office.signing.keys.file import trial_key
+    from office.papers.signing.keys.file import trial_key
 
     key = trial_key("Điện thoại mô phỏng", use_rsa=True)
     return Key(key.chain(), pkcs12.load_pkcs12(key.content, None).key)

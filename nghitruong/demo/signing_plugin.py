@@ -7,8 +7,8 @@ from functools import cache
 from msgspec.structs import replace
 
 from hub.settings import Settings
-from office.signing.keys.file import trial_key
-from office.signing.plugin.simulator import SimulatedPlugin
+from office.papers.signing.keys.file import trial_key
+from office.papers.signing.plugin.simulator import SimulatedPlugin
 
 
 @contextmanager

@@ -36,8 +36,8 @@ from nghitruong.demo.decisions import load_decisions
 from nghitruong.demo.procedure import Procedure
 from nghitruong.demo.questioning import Questioning
 from nghitruong.demo.texts import read_text
-from office.session.reading import read_session
-from office.session.reading.commands import plan_of
+from office.sessions.session.reading import read_session
+from office.sessions.session.reading.commands import plan_of
 
 MINUTE = 60 * SECOND
 ABSENT = 5

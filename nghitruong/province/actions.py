@@ -17,9 +17,9 @@ from nghitruong.province.council import Council
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from office.kit.files import viruses
-from office.kit.tables.isolation import read_in_child
-from office.kit.tables.messages import format_problem
-from office.kit.tables.problems import Unreadable
+from office.kit.tabular.isolation import read_in_child
+from office.kit.tabular.messages import format_problem
+from office.kit.tabular.problems import Unreadable
 
 Name = Literal[
     "add",

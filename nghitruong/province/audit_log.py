@@ -14,8 +14,8 @@ from nghitruong.province.actions import Action, perform
 from nghitruong.province.province import Province
 from nghitruong.province.settings import ProvinceSettings
 from nghitruong.province.technicians import Technicians
-from office.admin.audit import forwarding, syslog
-from office.admin.audit.settings_file import log_settings
+from office.administration.admin.audit import forwarding, syslog
+from office.administration.admin.audit.settings_file import log_settings
 from office.kit.connections import ServiceError
 
 CURSOR_FILE = "syslog.json"

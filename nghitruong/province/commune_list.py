@@ -5,18 +5,18 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from office.exchange.edxml.messages import ORGAN_ID
+from office.administration.profile.rules import is_abolished, parse_name
+from office.council.places.register import COMMUNES
 from office.kit.council.profile import CouncilLevel
-from office.kit.tables.findings import Findings
-from office.kit.tables.formats import open_file
-from office.kit.tables.grid import Grid
-from office.kit.tables.problems import Unreadable
-from office.kit.tables.reader import read_tables
-from office.kit.tables.review import Decisions
-from office.kit.tables.rows import Row
-from office.kit.tables.schema import Schema, Table
-from office.places.register import COMMUNES
-from office.profile.rules import is_abolished, parse_name
+from office.kit.tabular.findings import Findings
+from office.kit.tabular.formats import open_file
+from office.kit.tabular.grid import Grid
+from office.kit.tabular.problems import Unreadable
+from office.kit.tabular.reader import read_tables
+from office.kit.tabular.review import Decisions
+from office.kit.tabular.rows import Row
+from office.kit.tabular.schema import Schema, Table
+from office.papers.exchange.edxml.messages import ORGAN_ID
 
 MAX_COMMUNES = 500
 LONGEST_PLACE = 80

@@ -16,14 +16,14 @@ from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
 from hub.settings import Settings
 from nghitruong.province.records import Prepared, Report
-from office.admin.health.tables import health_problem
+from office.administration.admin.health.tables import health_problem
+from office.administration.profile.forms import ProfileForm
+from office.administration.profile.operations import save_profile, switch_modules
 from office.kit.changes import change
 from office.kit.council.store import load_profile
 from office.kit.database.engine import open_office
 from office.kit.files.quota import used_mb
 from office.kit.jobs.wake import next_wake
-from office.profile.forms import ProfileForm
-from office.profile.operations import save_profile, switch_modules
 
 
 def prepare_council(settings: Settings, name: str = "", *, link: bool = False) -> Prepared:

@@ -19,11 +19,11 @@ from hub.web.rendering import error_message
 from hub.web.security import limit_body
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
-from office.exchange.edxml.faults import CHUNK, LIMIT
-from office.exchange.ends.axis_shapes import Answer, Delivery, Failure
-from office.exchange.ends.folder import FolderEnd
-from office.exchange.ends.packages import chunks_of, digest_of
-from office.exchange.ends.port import Progress, Rejected
+from office.papers.exchange.edxml.faults import CHUNK, LIMIT
+from office.papers.exchange.ends.axis_shapes import Answer, Delivery, Failure
+from office.papers.exchange.ends.folder import FolderEnd
+from office.papers.exchange.ends.packages import chunks_of, digest_of
+from office.papers.exchange.ends.port import Progress, Rejected
 
 
 class About(Struct, rename="camel"):

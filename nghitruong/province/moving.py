@@ -24,7 +24,7 @@ from nghitruong.province.council import Council
 from nghitruong.province.notices import Notice
 from nghitruong.province.records import Prepared, State
 from nghitruong.province.settings import GATEWAY_HOST
-from office.profile.rules import parse_name
+from office.administration.profile.rules import parse_name
 
 STAGED = "data-incoming"
 

@@ -21,10 +21,10 @@ from nghitruong.province import records
 from nghitruong.province.records import Record, Report, State
 from nghitruong.province.restoring import newest_backups
 from nghitruong.province.settings import ProvinceSettings
-from office.exchange.tables import listed
+from office.administration.profile.rules import parse_name
 from office.kit.council.profile import CouncilLevel
 from office.kit.council.tables import looks
-from office.profile.rules import parse_name
+from office.papers.exchange.tables import listed
 
 log = logging.getLogger(__name__)
 

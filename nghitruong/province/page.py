@@ -36,7 +36,7 @@ from nghitruong.province.rendering import render
 from nghitruong.province.sign_in import SignIn
 from nghitruong.province.status import province_status
 from nghitruong.province.technicians import Technicians
-from office.admin.audit.report import HEADINGS, LogReport
+from office.administration.admin.audit.report import HEADINGS, LogReport
 from office.kit.log_export import csv_chunks
 
 type Handler = Callable[[TechnicianPage, Request], Awaitable[Response]]

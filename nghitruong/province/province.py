@@ -19,10 +19,10 @@ from nghitruong.province.notices import Notice
 from nghitruong.province.records import Record, State
 from nghitruong.province.releases import Release, own_release, release_in
 from nghitruong.province.settings import ProvinceSettings
-from office.exchange.ends.folder import DIRECTORY
-from office.exchange.ends.port import Agency
+from office.administration.profile.rules import parse_name
 from office.kit.council.profile import CouncilLevel
-from office.profile.rules import parse_name
+from office.papers.exchange.ends.folder import DIRECTORY
+from office.papers.exchange.ends.port import Agency
 
 if TYPE_CHECKING:
     from nghitruong.province.commune_list import Entry

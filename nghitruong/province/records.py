@@ -13,9 +13,9 @@ from msgspec import Struct
 
 from hub.auth.keys import write_private
 from nghitruong.province.settings import GATEWAY_HOST, HUB_PREFIX, PAGE_HOST
+from office.council.places.rules import toned
 from office.kit.council.profile import COUNCIL, LEVEL_WORDS, CouncilLevel
-from office.kit.tables.words import normalize_text
-from office.places.rules import toned
+from office.kit.tabular.words import normalize_text
 
 log = logging.getLogger(__name__)
 

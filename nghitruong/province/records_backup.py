@@ -18,7 +18,7 @@ from nghitruong.province import records
 from nghitruong.province.records import Record, State
 from nghitruong.province.settings import FILE as SETTINGS_FILE
 from nghitruong.province.settings import ProvinceSettings
-from office.exchange.ends.folder import PACKAGE
+from office.papers.exchange.ends.folder import PACKAGE
 
 FOLDER = "nghitruong.province-{}"  # no council's name has a dot
 FILES = ("records", "records.copy")

@@ -5,7 +5,7 @@ from functools import cache, partial
 from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse, Response
 
-import office.admin.audit
+import office.administration.admin.audit
 from hub.catalogue import text
 from hub.web.rendering import create_environment, error_message, format_timestamp, static_url
 
@@ -13,7 +13,7 @@ from hub.web.rendering import create_environment, error_message, format_timestam
 @cache
 def templates() -> Environment:
     loaders = [PackageLoader("nghitruong.province"), PackageLoader("hub.web")]
-    audit = PrefixLoader({"audit": PackageLoader(office.admin.audit.__name__)})
+    audit = PrefixLoader({"audit": PackageLoader(office.administration.admin.audit.__name__)})
     return create_environment(ChoiceLoader([*loaders, audit]))
 
 

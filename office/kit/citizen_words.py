@@ -2,7 +2,7 @@
 
 The sender is the citizen, and a matter is what they sent, such as a petition or a report. Rows and
 columns that are the sender's own are deleted or emptied here. Where others retell the sender's
-words, `office/citizen_inbox/mentions.py` masks them. A logged table is one whose rows are also
+words, `office/public/citizen_inbox/mentions.py` masks them. A logged table is one whose rows are also
 copied into the change log.
 """
 

@@ -16,7 +16,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.hooks import ConfirmationNeeded
 from office.kit.rendering import render
-from office.kit.tables.cells import tidy
+from office.kit.tabular.cells import tidy
 
 MAX_REASON_LENGTH = 500
 

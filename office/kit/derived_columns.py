@@ -13,7 +13,7 @@ from sqlalchemy import Column, Table, Text
 
 from hub.meeting.sitting.names import given, sort_key
 from office.kit.imports.draft import identity_of
-from office.kit.tables.words import normalize_text
+from office.kit.tabular.words import normalize_text
 
 SORT_KEY_LENGTH = 80  # leading characters that count for sorting
 

@@ -7,7 +7,7 @@ from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, RowMapping, Table, select
 
 from office.kit.same_person import same_name
-from office.kit.tables.words import canonical_words, normalize_text
+from office.kit.tabular.words import canonical_words, normalize_text
 
 type Ended = Callable[[Table], ColumnElement[bool]]
 

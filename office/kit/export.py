@@ -21,8 +21,8 @@ from openpyxl.styles import Alignment, Font
 from openpyxl.worksheet._write_only import WriteOnlyWorksheet
 
 from office.kit.fonts import clean_for_print
-from office.kit.tables.cells import format_value
-from office.kit.tables.grid import column_letter
+from office.kit.tabular.cells import format_value
+from office.kit.tabular.grid import column_letter
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from office.news.public import NEWS, PAGES
+from office.public.news.public import NEWS, PAGES
 from portal.articles import sitemap, views
 from portal.kit.page import Page
 from portal.opendata.responses import data_page

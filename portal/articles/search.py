@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from office.news.public import articles, standing_pages
+from office.public.news.public import articles, standing_pages
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 

@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 from starlette.responses import PlainTextResponse, Response
 
-from office.exchange.public import has_commune_portals
+from office.papers.exchange.public import has_commune_portals
 from portal.council.layout import COMMUNES, FOOTER
 from portal.kit.modules import link_on
 from portal.kit.requests import PortalRequest

@@ -1,6 +1,6 @@
 """The latest news, for the home page."""
 
-from office.news.public import Article, articles
+from office.public.news.public import Article, articles
 from portal.kit.requests import PortalRequest
 
 

@@ -9,10 +9,10 @@ from hub.web.security import YEAR
 from office.kit.files.content import read_stored_file
 from office.kit.rendering import STATIC, static_url
 from office.kit.shortcuts import or_404, truthy_or_404
-from office.news import public
-from office.news.public import CATEGORIES, NEWS, PAGES, RECEPTION
-from office.publishing.meetings.public import meetings_not_over
-from office.publishing.updates import News
+from office.public.news import public
+from office.public.news.public import CATEGORIES, NEWS, PAGES, RECEPTION
+from office.public.publishing.meetings.public import meetings_not_over
+from office.public.publishing.updates import News
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.feeds.atom import as_feed

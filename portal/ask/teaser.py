@@ -1,7 +1,7 @@
 """The home page's invitation to send a question for a questioning session."""
 
-from office.publishing.sessions.public import Session
-from office.voter_questions.queries import open_session
+from office.public.publishing.sessions.public import Session
+from office.public.voter_questions.queries import open_session
 from portal.kit.requests import PortalRequest
 from portal.live.public_state import get_live_view
 

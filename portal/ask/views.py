@@ -4,10 +4,10 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from office.kit.formats import parse_id
-from office.voter_questions import operations
-from office.voter_questions.queries import open_session
-from office.voter_questions.rules import LONGEST
-from office.voter_questions.track import TRACK
+from office.public.voter_questions import operations
+from office.public.voter_questions.queries import open_session
+from office.public.voter_questions.rules import LONGEST
+from office.public.voter_questions.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content
 from portal.kit.rendering import status_of

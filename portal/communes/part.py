@@ -4,8 +4,8 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.meeting.sitting.names import fold
-from office.exchange.public import commune_portals
-from office.profile.rules import parse_name
+from office.administration.profile.rules import parse_name
+from office.papers.exchange.public import commune_portals
 from portal.council.layout import COMMUNES, render_page
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest

@@ -4,8 +4,8 @@ from starlette.responses import Response
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.publishing.conclusions import public
-from office.publishing.resolutions.public import resolution
+from office.public.publishing.conclusions import public
+from office.public.publishing.resolutions.public import resolution
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.page import Page

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from office.publishing.conclusions.public import conclusions
+from office.public.publishing.conclusions.public import conclusions
 from portal.council.entry import Entry, with_tasks
 from portal.kit.requests import PortalRequest
 

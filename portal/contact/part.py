@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from office.citizen_inbox.rules import Kind
+from office.public.citizen_inbox.rules import Kind
 from portal.contact import views
 from portal.kit.page import Page
 

@@ -9,17 +9,17 @@ from functools import partial
 from starlette.responses import Response
 
 from hub.errors import UserError
-from office.citizen_inbox import operations
-from office.citizen_inbox.queries import takes_submissions
-from office.citizen_inbox.reception import reception
-from office.citizen_inbox.rules import TRACK_OF, Kind
-from office.citizen_inbox.tracks import TRACKS
-from office.delegate_messages.queries import takes_messages
+from office.council.places.queries import commune_names
 from office.kit.changes import Change
 from office.kit.formats import parse_id
-from office.places.queries import commune_names
-from office.submissions.store import Content
-from office.voter_questions.queries import open_session
+from office.public.citizen_inbox import operations
+from office.public.citizen_inbox.queries import takes_submissions
+from office.public.citizen_inbox.reception import reception
+from office.public.citizen_inbox.rules import TRACK_OF, Kind
+from office.public.citizen_inbox.tracks import TRACKS
+from office.public.delegate_messages.queries import takes_messages
+from office.public.submissions.store import Content
+from office.public.voter_questions.queries import open_session
 from portal.council.layout import render_page
 from portal.kit.forms import MAX_TEXT, FieldError, form_key, read_content, read_files
 from portal.kit.rendering import status_of

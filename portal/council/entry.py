@@ -9,9 +9,9 @@ from datetime import date
 
 from msgspec import Struct
 
+from office.decisions.record.life.relation import Limit
 from office.kit.search.sources import joined
-from office.publishing.outcomes.work import PublishedTask
-from office.record.life.relation import Limit
+from office.public.publishing.outcomes.work import PublishedTask
 
 Kind = str  # a part's `search.py` names its own in `KINDS = {kind: the key of its label}`
 

@@ -9,12 +9,12 @@ from weakref import WeakKeyDictionary
 
 from starlette.responses import Response
 
-from office.exchange.public import has_commune_portals
-from office.feedback.switches import takes_reports
+from office.casework.feedback.switches import takes_reports
 from office.kit.formats import format_weekday as weekday
-from office.kit.tables.cells import format_value
-from office.publishing.look.public import Look, look_of
-from office.publishing.sessions.public import word_result
+from office.kit.tabular.cells import format_value
+from office.papers.exchange.public import has_commune_portals
+from office.public.publishing.look.public import Look, look_of
+from office.public.publishing.sessions.public import word_result
 from portal.kit.modules import link_on
 from portal.kit.portal import Portal
 from portal.kit.rendering import render

@@ -4,7 +4,7 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from office.kit.files.content import read_stored_file
-from office.publishing.look.public import look_of
+from office.public.publishing.look.public import look_of
 from portal.council.layout import render_page
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from office.kit.search.sources import joined
-from office.publishing.look.public import look_of
+from office.public.publishing.look.public import look_of
 from portal.council.entry import Entry
 from portal.council.layout import FOOTER, PERSONAL
 from portal.kit.requests import PortalRequest

@@ -9,11 +9,11 @@ from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.centre.periodic.snapshot import ReportRow, decode_report
-from office.centre.periodic.tables import reports as stored
-from office.centre.periods import parse_period
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.formats import parse_id
+from office.oversight.centre.periodic.snapshot import ReportRow, decode_report
+from office.oversight.centre.periodic.tables import reports as stored
+from office.oversight.centre.periods import parse_period
 from portal.data_api.queries import MOST, figure_of
 from portal.data_api.shapes import Owed, Report, ReportHead, ReportLine
 from portal.kit.requests import PortalRequest

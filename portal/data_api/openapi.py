@@ -5,7 +5,7 @@ from typing import Any
 
 from msgspec import json
 
-from office.centre.rules import Category, Work
+from office.oversight.centre.rules import Category, Work
 from portal.data_api.operations import OPERATIONS, PATH, Operation
 from portal.data_api.queries import GROUPS, MOST, USUAL
 from portal.data_api.shapes import Problem

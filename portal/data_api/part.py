@@ -7,7 +7,7 @@ from msgspec import json
 from starlette.responses import Response
 
 from hub.errors import UserError
-from office.centre.api_keys import keys
+from office.oversight.centre.api_keys import keys
 from portal.data_api.openapi import description
 from portal.data_api.operations import OPERATIONS, PATH, Operation
 from portal.data_api.shapes import Problem

@@ -1,4 +1,4 @@
-"""The API's operations for figures and the cases behind them, counted by `office.centre`.
+"""The API's operations for figures and the cases behind them, counted by `office.oversight.centre`.
 
 A work is a kind of work, such as petitions or tasks, and a case is one item of it. A figure is a
 count of cases, such as those received or overdue. The scope is the province, a commune or a body.
@@ -12,13 +12,13 @@ from sqlalchemy import Connection, func
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.centre.figures import Figures
-from office.centre.periods import Period, parse_period, parse_scope
-from office.centre.rules import Category, Count, Work
-from office.centre.work_kinds import shape_of
+from office.council.places.queries import commune_on, gazetteer
 from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
-from office.places.queries import commune_on, gazetteer
+from office.oversight.centre.figures import Figures
+from office.oversight.centre.periods import Period, parse_period, parse_scope
+from office.oversight.centre.rules import Category, Count, Work
+from office.oversight.centre.work_kinds import shape_of
 from portal.data_api.shapes import Case, CaseList, Commune, Figure, FigureTable
 from portal.kit.requests import PortalRequest
 

@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 from msgspec import Struct
 
-from office.centre.rules import Category, Work
+from office.oversight.centre.rules import Category, Work
 
 
 class Figure(Struct):

@@ -6,11 +6,11 @@ from starlette.responses import Response
 
 from hub.web.download import file_response
 from office.kit.shortcuts import truthy_or_404
-from office.kit.tables.words import normalize_text
-from office.publishing.meetings import public
-from office.publishing.meetings.public import Meeting
-from office.publishing.sessions.public import Delegate
-from office.publishing.updates import attends
+from office.kit.tabular.words import normalize_text
+from office.public.publishing.meetings import public
+from office.public.publishing.meetings.public import Meeting
+from office.public.publishing.sessions.public import Delegate
+from office.public.publishing.updates import attends
 from portal.council.paging import Paged
 from portal.feeds import calendars
 from portal.kit.requests import PortalRequest

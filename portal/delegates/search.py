@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from office.kit.search.sources import joined
-from office.publishing.meetings.public import meetings
+from office.public.publishing.meetings.public import meetings
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 from portal.sessions.context import published_delegates

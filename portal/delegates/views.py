@@ -6,10 +6,16 @@ delegate's attendance, votes and speeches.
 
 from starlette.responses import Response
 
-from office.delegate_messages.queries import takes_messages
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.promises.public import promises
-from office.publishing.sessions.public import Delegate, by_term, current_term, record_of, terms_of
+from office.public.delegate_messages.queries import takes_messages
+from office.public.publishing.promises.public import promises
+from office.public.publishing.sessions.public import (
+    Delegate,
+    by_term,
+    current_term,
+    record_of,
+    terms_of,
+)
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, upcoming_meetings
 from portal.kit.requests import PortalRequest

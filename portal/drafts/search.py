@@ -1,7 +1,7 @@
 """Offers the drafts that were put out for comment to the search."""
 
-from office.consultations.public import listed
-from office.consultations.queries import pieces_of
+from office.public.consultations.public import listed
+from office.public.consultations.queries import pieces_of
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 

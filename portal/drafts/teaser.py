@@ -1,7 +1,7 @@
 """The drafts that take comments now, for the home page."""
 
-from office.consultations.public import open_on
-from office.consultations.queries import Consultation
+from office.public.consultations.public import open_on
+from office.public.consultations.queries import Consultation
 from portal.kit.requests import PortalRequest
 
 

@@ -11,16 +11,16 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
-from office.consultations import comments, public, queries
-from office.consultations.outcomes import Outcomes, describe_fate
-from office.consultations.queries import Consultation
-from office.consultations.rules import Part
-from office.consultations.summary import FILE_NAME
-from office.consultations.track import TRACK
-from office.documents.redaction.outbound import outbound_content
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.publishing.resolutions.comparison import text_of
+from office.public.consultations import comments, public, queries
+from office.public.consultations.outcomes import Outcomes, describe_fate
+from office.public.consultations.queries import Consultation
+from office.public.consultations.rules import Part
+from office.public.consultations.summary import FILE_NAME
+from office.public.consultations.track import TRACK
+from office.public.publishing.resolutions.comparison import text_of
+from office.sessions.documents.redaction.outbound import outbound_content
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.forms import FieldError, form_key, read_content

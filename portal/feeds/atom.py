@@ -7,8 +7,8 @@ from xml.etree.ElementTree import Element, tostring
 
 from msgspec.structs import replace
 
-from office.publishing.updates import News
-from office.record.archive.akoma import NOT_IN_XML, add
+from office.decisions.record.archive.akoma import NOT_IN_XML, add
+from office.public.publishing.updates import News
 from portal.opendata.published import PublicData
 
 __all__ = ["NEWEST", "News", "as_feed"]

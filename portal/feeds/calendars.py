@@ -14,8 +14,8 @@ from office.kit.ical import Appointment, build_calendar
 from office.kit.search.sources import joined
 
 if TYPE_CHECKING:
-    from office.publishing.meetings.public import Meeting
-    from office.publishing.sessions.public import Session, Sitting
+    from office.public.publishing.meetings.public import Meeting
+    from office.public.publishing.sessions.public import Session, Sitting
     from portal.opendata.published import PublicData
 
 

@@ -6,11 +6,11 @@ A promise is a commitment that a body has made to the council. A case is a citiz
 from collections.abc import Iterator
 from datetime import date
 
-from office.kit.tables.cells import format_value
-from office.publishing import updates
-from office.publishing.sessions.public import word_result
-from office.publishing.updates import News, joined
-from office.session.paper.verifiable import notice
+from office.kit.tabular.cells import format_value
+from office.public.publishing import updates
+from office.public.publishing.sessions.public import word_result
+from office.public.publishing.updates import News, joined
+from office.sessions.session.paper.verifiable import notice
 from portal.feeds.atom import NEWEST
 from portal.feeds.place import Place
 from portal.opendata.published import PublicData

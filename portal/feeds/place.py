@@ -2,9 +2,9 @@
 
 from functools import cache
 
+from office.council.places.queries import gazetteer
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
-from office.places.queries import gazetteer
 from portal.opendata.published import PublicData
 
 

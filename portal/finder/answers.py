@@ -14,12 +14,12 @@ from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
+from office.decisions.library.search.labels import MAX_REPEALED
+from office.decisions.library.search.provisions import Provision, amendments_first
 from office.kit.search.question import Question
 from office.kit.search.rules import Query
 from office.kit.search.scoring import TAIL
-from office.library.search.labels import MAX_REPEALED
-from office.library.search.provisions import Provision, amendments_first
-from office.publishing.resolutions.public import load_provisions
+from office.public.publishing.resolutions.public import load_provisions
 from portal.council.entry import Entry
 from portal.finder.index import WAIT_SECONDS, index_of, search_entries
 from portal.finder.ranking import Match, Ranking

@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.search.rules import Query
-from office.publishing.editions import stamp
+from office.public.publishing.editions import stamp
 from portal.council.entry import Entry
 from portal.kit.modules import link_on
 from portal.kit.portal import Portal

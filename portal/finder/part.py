@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from office.kit.search.rules import clean_query
-from office.similarity.questions import read_question
+from office.text.similarity.questions import read_question
 from portal.council.entry import Entry
 from portal.council.layout import render_page
 from portal.council.paging import Paged, url_with

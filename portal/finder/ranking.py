@@ -12,15 +12,15 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from office.decisions.library.search.passages import ENDED_ACT, Passage
+from office.decisions.record.life.rules import OUTDATED
 from office.kit.search.candidates import MAX_CANDIDATES, MAX_PHRASES, SAMPLE_SIZE
 from office.kit.search.question import Question
 from office.kit.search.rules import JOINT
 from office.kit.search.scoring import Scorer
 from office.kit.search.sources import joined
-from office.library.search.passages import ENDED_ACT, Passage
-from office.publishing.resolutions.public import find_passages
-from office.publishing.sessions.public import find_pages
-from office.record.life.rules import OUTDATED
+from office.public.publishing.resolutions.public import find_passages
+from office.public.publishing.sessions.public import find_pages
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 from portal.kit.spelling import normalize_question, terms_of

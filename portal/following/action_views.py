@@ -13,18 +13,24 @@ from starlette.responses import Response
 from db.engine import write
 from hub.errors import UserError
 from hub.web.typed_text import within
-from office.citizen_inbox.receipts import checked_case, reader_of_report
-from office.deadlines.calculator import load_deadlines
-from office.feedback import additions, answers, dispatch, identity, store
-from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
-from office.feedback.links import find_key_holder, key_in
-from office.feedback.photos.storage import store_photo
-from office.feedback.public import ViewerKind, public_case
-from office.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
-from office.feedback.tables import FeedbackCase, Reporter, reporters
+from office.casework.feedback import additions, answers, dispatch, identity, store
+from office.casework.feedback.intake import (
+    CITIZEN,
+    LONGEST_WORDS,
+    MOST_PHOTOS,
+    add_photos,
+    clean_input,
+)
+from office.casework.feedback.links import find_key_holder, key_in
+from office.casework.feedback.photos.storage import store_photo
+from office.casework.feedback.public import ViewerKind, public_case
+from office.casework.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
+from office.casework.feedback.tables import FeedbackCase, Reporter, reporters
+from office.council.deadlines.calculator import load_deadlines
 from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.zalo.consent import agree, stop
+from office.public.citizen_inbox.receipts import checked_case, reader_of_report
 from portal.following.rendering import case_page, draw, get_case, may_judge, reporter_page
 from portal.kit.requests import PortalRequest
 

@@ -9,10 +9,10 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.typed_text import within
-from office.feedback import identity
-from office.feedback.intake import Report
-from office.feedback.public import public_case
-from office.feedback.rules import OPEN
+from office.casework.feedback import identity
+from office.casework.feedback.intake import Report
+from office.casework.feedback.public import public_case
+from office.casework.feedback.rules import OPEN
 from office.kit.forms.fields import normalize_email, normalize_phone
 from portal.following.rendering import draw, get_case, reporter_page
 from portal.kit.requests import PortalRequest

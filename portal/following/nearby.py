@@ -10,16 +10,16 @@ from urllib.parse import urlencode
 from sqlalchemy import select
 from starlette.responses import JSONResponse, Response
 
-from office.feedback import store
-from office.feedback.positions import public_near
-from office.feedback.public import public_cases
-from office.feedback.rules import OPEN, Mark, mark_of
-from office.feedback.tables import FeedbackCase, cases
+from office.casework.feedback import store
+from office.casework.feedback.positions import public_near
+from office.casework.feedback.public import public_cases
+from office.casework.feedback.rules import OPEN, Mark, mark_of
+from office.casework.feedback.tables import FeedbackCase, cases
+from office.council.maps.queries import commune_at, has_map, middle_of
+from office.council.maps.shapes import Point
+from office.council.places.queries import commune_names
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
-from office.maps.queries import commune_at, has_map, middle_of
-from office.maps.shapes import Point
-from office.places.queries import commune_names
 from portal.following.rendering import draw
 from portal.following.rules import point_in
 from portal.kit.requests import PortalRequest

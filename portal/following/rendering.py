@@ -1,4 +1,4 @@
-"""Renders a case. Its templates get only what `office.feedback.public` makes public.
+"""Renders a case. Its templates get only what `office.casework.feedback.public` makes public.
 
 A case is a problem that a citizen (its reporter) has reported. Its code is public; the reporter's
 key is secret. Only the first reporter `decides` whether it is solved. A pass is a signed,
@@ -12,22 +12,22 @@ from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.citizen_inbox import receipts
-from office.citizen_inbox.status import status_of_moved_case
-from office.deadlines.calculator import load_deadlines
-from office.feedback import identity, store, switches
-from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
-from office.feedback.links import find_key_holder, key_in
-from office.feedback.previews import new_pass
-from office.feedback.public import PublicCase, ViewerKind, for_merged_reporter, public_case
-from office.feedback.public_history import PublicEvent, public_history
-from office.feedback.rules import OPEN, RATINGS, State, Step, format_code
-from office.feedback.screening.deadlines import due_by
-from office.feedback.store import main_case
-from office.feedback.tables import FeedbackCase, Reporter
+from office.casework.feedback import identity, store, switches
+from office.casework.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
+from office.casework.feedback.links import find_key_holder, key_in
+from office.casework.feedback.previews import new_pass
+from office.casework.feedback.public import PublicCase, ViewerKind, for_merged_reporter, public_case
+from office.casework.feedback.public_history import PublicEvent, public_history
+from office.casework.feedback.rules import OPEN, RATINGS, State, Step, format_code
+from office.casework.feedback.screening.deadlines import due_by
+from office.casework.feedback.store import main_case
+from office.casework.feedback.tables import FeedbackCase, Reporter
+from office.council.deadlines.calculator import load_deadlines
 from office.kit.formats import format_weekday
 from office.kit.zalo.consent import summarize
-from office.submissions.tracks import Status
+from office.public.citizen_inbox import receipts
+from office.public.citizen_inbox.status import status_of_moved_case
+from office.public.submissions.tracks import Status
 from portal.following.rules import code_of
 from portal.kit.rendering import render, status_of
 from portal.kit.requests import PortalRequest

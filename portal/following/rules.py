@@ -4,8 +4,8 @@ import re
 import unicodedata
 
 from hub.errors import UserError
-from office.feedback.rules import code_in
-from office.maps.shapes import Point
+from office.casework.feedback.rules import code_in
+from office.council.maps.shapes import Point
 
 _LOOK_ALIKE = str.maketrans("OoIl", "0011")
 

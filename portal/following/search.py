@@ -16,9 +16,9 @@ from sqlalchemy import Connection, func, select
 from db.engine import chunked
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
-from office.feedback import store
-from office.feedback.public import PublicCase, public_cases
-from office.feedback.tables import FeedbackCase, answers, cases
+from office.casework.feedback import store
+from office.casework.feedback.public import PublicCase, public_cases
+from office.casework.feedback.tables import FeedbackCase, answers, cases
 from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes, redactions
 from office.kit.search.rules import Query

@@ -8,11 +8,11 @@ from msgspec.structs import replace
 from starlette.responses import RedirectResponse, Response
 
 from hub.errors import NotFound, UserError
-from office.feedback import answers, identity, store
-from office.feedback.previews import get_viewer_kind
-from office.feedback.public import ViewerKind, public_case
-from office.feedback.rules import AnswerState, State
-from office.feedback.tables import FeedbackCase
+from office.casework.feedback import answers, identity, store
+from office.casework.feedback.previews import get_viewer_kind
+from office.casework.feedback.public import ViewerKind, public_case
+from office.casework.feedback.rules import AnswerState, State
+from office.casework.feedback.tables import FeedbackCase
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404

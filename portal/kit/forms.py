@@ -8,10 +8,10 @@ import unicodedata
 from hub.errors import UserError
 from hub.web.download import safe_name
 from hub.web.requests import Upload
-from office.feedback.photos.storage import prepare_photo
+from office.casework.feedback.photos.storage import prepare_photo
 from office.kit.files.file_types import detect_type
 from office.kit.forms.fields import normalize_email, normalize_phone
-from office.submissions.store import Content
+from office.public.submissions.store import Content
 from portal.kit.proof_of_work import KEY
 from portal.kit.requests import PortalRequest
 

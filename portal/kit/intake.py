@@ -22,17 +22,17 @@ from hub.auth.keys import Key
 from hub.auth.limits import address_key
 from hub.errors import UserError
 from hub.settings import Settings
-from office.documents.pipeline.erasure import discard
-from office.feedback import identity, intake, store, switches
-from office.feedback.intake import Report
-from office.feedback.photos.storage import prepare_photo
-from office.feedback.switches import Switches
-from office.feedback.tables import FeedbackCase
+from office.casework.feedback import identity, intake, store, switches
+from office.casework.feedback.intake import Report
+from office.casework.feedback.photos.storage import prepare_photo
+from office.casework.feedback.switches import Switches
+from office.casework.feedback.tables import FeedbackCase
 from office.kit.changes import Change, change_within
 from office.kit.files.content import FileInfo, inspect_file, mark_intact, put_file, register_files
-from office.submissions import store as submissions
-from office.submissions.files import save_sealed
-from office.submissions.store import Content, NewSubmission, SealedFile
+from office.public.submissions import store as submissions
+from office.public.submissions.files import save_sealed
+from office.public.submissions.store import Content, NewSubmission, SealedFile
+from office.sessions.documents.pipeline.erasure import discard
 from portal.kit.group_commit import GroupWriter
 from portal.kit.proof_of_work import KEY, is_valid_proof
 

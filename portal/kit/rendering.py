@@ -7,7 +7,7 @@ from starlette.responses import HTMLResponse, JSONResponse, Response
 
 from hub.errors import NOT_FOUND, UserError
 from hub.web.rendering import create_environment, error_message
-from office import library
+from office.decisions import library
 from office.kit.council.profile import module_on
 from office.kit.formats import format_number
 from office.kit.jobs import Retry

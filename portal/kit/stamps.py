@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from sqlalchemy.exc import SQLAlchemyError
 
 from office.kit.council.profile import call_with_profile
-from office.publishing.editions import stamp
+from office.public.publishing.editions import stamp
 from portal.kit.portal import Portal
 
 

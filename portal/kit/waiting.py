@@ -5,7 +5,7 @@ import re
 from sqlalchemy import Engine
 
 from hub.errors import UserError
-from office.publishing.hold import is_held
+from office.public.publishing.hold import is_held
 
 WAITING = "kit.restored"
 # The forms for citizens, the sitting under way, and what their pages need. Any other page waits.

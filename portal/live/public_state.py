@@ -12,9 +12,9 @@ from hub.bulletin import Business, Declared, Sitting, Topic
 from hub.clock import localtime
 from hub.media_frames import Caption
 from hub.meeting.base import SECOND
-from office.convening.queries import on_paper
-from office.publishing.sessions import public
-from office.voter_questions.queries import open_session
+from office.planning.convening.queries import on_paper
+from office.public.publishing.sessions import public
+from office.public.voter_questions.queries import open_session
 from portal.kit.requests import PortalRequest
 
 MINUTE = 60 * SECOND

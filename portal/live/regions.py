@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from office.publishing.sessions.public import word_kind, word_result, word_subjects
+from office.public.publishing.sessions.public import word_kind, word_result, word_subjects
 from portal.kit.rendering import templates
 from portal.kit.requests import PortalRequest
 from portal.live.public_state import LiveView

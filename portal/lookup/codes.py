@@ -6,7 +6,7 @@ from typing import Literal
 
 from hub.errors import UserError
 from office.kit.tracking_codes import LOOK_ALIKE, SECRET, digits_in
-from office.submissions.codes import TYPED_PREFIX
+from office.public.submissions.codes import TYPED_PREFIX
 
 _PETITION = re.compile(r"\bKN[\W_]*((?=[OIL]*[0-9])[0-9OIL]{1,9})\b|^([0-9]{1,5})$")
 _SECRET_PREFIX = re.compile(rf"\b[ĐÐD]T|{TYPED_PREFIX.pattern}")

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, time, timedelta
 from hashlib import sha256
 
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.petitions.public import PetitionProgress, course
+from office.public.publishing.petitions.public import PetitionProgress, course
 from portal.feeds.atom import News, as_feed
 from portal.kit.requests import PortalRequest
 from portal.lookup.history import Event, events_of

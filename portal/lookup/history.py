@@ -9,9 +9,9 @@ from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
-    from office.publishing.outcomes.proofs import Proof
-    from office.publishing.petitions.public import PetitionProgress
-    from office.publishing.promises.public import PublishedPromise
+    from office.public.publishing.outcomes.proofs import Proof
+    from office.public.publishing.petitions.public import PetitionProgress
+    from office.public.publishing.promises.public import PublishedPromise
     from portal.kit.requests import PortalRequest
 
 

@@ -8,15 +8,15 @@ from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import address_key
 from hub.errors import NotFound, UserError
+from office.casework.petitions.rules import code_of
 from office.kit.council.profile import module_on
 from office.kit.formats import parse_id
-from office.kit.tables.words import normalize_text
-from office.petitions.rules import code_of
-from office.publishing.letters.public import letter
-from office.publishing.petitions import public
-from office.publishing.promises.public import promises
-from office.publishing.sessions.public import sessions
-from office.submissions.codes import submission_in
+from office.kit.tabular.words import normalize_text
+from office.public.publishing.letters.public import letter
+from office.public.publishing.petitions import public
+from office.public.publishing.promises.public import promises
+from office.public.publishing.sessions.public import sessions
+from office.public.submissions.codes import submission_in
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.following.rendering import open_case

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from office.publishing.petitions.public import petitions
+from office.public.publishing.petitions.public import petitions
 from portal.council.entry import Entry, with_tasks
 from portal.kit.requests import PortalRequest
 

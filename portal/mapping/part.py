@@ -7,11 +7,11 @@ from starlette.responses import FileResponse, JSONResponse, Response
 
 from hub.errors import NotFound
 from hub.web.security import YEAR
+from office.council.maps.islands import INSET_HEIGHT, INSET_WIDTH, inset
+from office.council.maps.queries import TILES, middle_of, source_of
+from office.council.maps.tables import MapSource
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.maps.islands import INSET_HEIGHT, INSET_WIDTH, inset
-from office.maps.queries import TILES, middle_of, source_of
-from office.maps.tables import MapSource
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest
 from portal.kit.staticfiles import static_url

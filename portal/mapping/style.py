@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from office.kit.tables.words import normalize_text
-from office.maps.islands import ARCHIPELAGOS, COUNTRY
+from office.council.maps.islands import ARCHIPELAGOS, COUNTRY
+from office.kit.tabular.words import normalize_text
 
 Json = dict[str, Any]
 LAND, WATER, HOUSE, EDGE, ROAD, INK = (

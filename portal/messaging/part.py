@@ -3,7 +3,7 @@
 from starlette.responses import RedirectResponse, Response
 
 from office.kit.zalo.consent import open_message
-from office.subscriptions.store import PATH as SUBSCRIBE
+from office.public.subscriptions.store import PATH as SUBSCRIBE
 from portal.kit.page import Page
 from portal.kit.rendering import render
 from portal.kit.requests import PortalRequest

@@ -1,6 +1,6 @@
 """Puts the form for writing to a delegate in the portal's search, while it takes messages."""
 
-from office.delegate_messages.queries import takes_messages
+from office.public.delegate_messages.queries import takes_messages
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 

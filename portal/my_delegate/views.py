@@ -5,8 +5,8 @@ from itertools import groupby
 from starlette.responses import Response
 
 from hub.errors import UserError
-from office.delegate_messages import operations, queries
-from office.delegate_messages.track import TRACK
+from office.public.delegate_messages import operations, queries
+from office.public.delegate_messages.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content, read_files, read_line
 from portal.kit.rendering import status_of

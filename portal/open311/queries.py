@@ -12,9 +12,9 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.feedback.rules import code_in
-from office.feedback.store import IS_OPEN
-from office.feedback.tables import cases
+from office.casework.feedback.rules import code_in
+from office.casework.feedback.store import IS_OPEN
+from office.casework.feedback.tables import cases
 from office.kit.formats import parse_id
 from portal.kit.requests import PortalRequest
 from portal.open311.services import require_kind

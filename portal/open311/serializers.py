@@ -1,6 +1,6 @@
 """Citizens' reports (cases) as Open311 service requests.
 
-Everything shown comes from `office.feedback.public`. A case's mark is its displayed status, and its
+Everything shown comes from `office.casework.feedback.public`. A case's mark is its displayed status, and its
 main case is the one that it was merged into.
 """
 
@@ -10,13 +10,13 @@ from datetime import date, datetime, time
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.feedback import store
-from office.feedback.public import PublicCase, public_cases
-from office.feedback.rules import OPEN
-from office.feedback.store import main_case
-from office.feedback.tables import FeedbackCase
+from office.casework.feedback import store
+from office.casework.feedback.public import PublicCase, public_cases
+from office.casework.feedback.rules import OPEN
+from office.casework.feedback.store import main_case
+from office.casework.feedback.tables import FeedbackCase
 from office.kit.database.records import fetch_all
-from office.kit.tables.cells import format_value
+from office.kit.tabular.cells import format_value
 from portal.kit.requests import PortalRequest
 from portal.open311.queries import build_query
 

@@ -1,8 +1,8 @@
 """Discovery, and the kinds of report as services."""
 
 from hub.errors import UserError
-from office.feedback.intake import KINDS
-from office.places.queries import gazetteer
+from office.casework.feedback.intake import KINDS
+from office.council.places.queries import gazetteer
 from portal.kit.requests import PortalRequest
 from portal.open311.formats import TYPES
 

@@ -7,18 +7,18 @@ import msgspec
 from hub.auth.limits import address_key
 from hub.errors import UserError
 from hub.web.typed_text import within
-from office.centre.api_keys import keys
-from office.feedback.identity import Contact
-from office.feedback.intake import Report
-from office.feedback.rules import Channel
+from office.casework.feedback.identity import Contact
+from office.casework.feedback.intake import Report
+from office.casework.feedback.rules import Channel
+from office.council.maps.geojson import VIETNAM
+from office.council.maps.queries import commune_at
+from office.council.maps.shapes import Point
+from office.council.places.queries import commune_on, gazetteer
+from office.council.places.rules import Commune
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_email, normalize_phone
-from office.kit.tables.cells import tidy
-from office.maps.geojson import VIETNAM
-from office.maps.queries import commune_at
-from office.maps.shapes import Point
-from office.places.queries import commune_on, gazetteer
-from office.places.rules import Commune
+from office.kit.tabular.cells import tidy
+from office.oversight.centre.api_keys import keys
 from portal.kit.requests import PortalRequest
 from portal.open311.serializers import LONGEST, notice
 from portal.open311.services import PATH, require_kind

@@ -7,7 +7,7 @@ from starlette.responses import Response, StreamingResponse
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
-from office.publishing.editions import stamp
+from office.public.publishing.editions import stamp
 from portal.kit.cache import EncodedResponse, encode_response
 from portal.kit.portal import Portal
 from portal.kit.requests import PortalRequest

@@ -8,8 +8,8 @@ from urllib.parse import quote
 from rdflib import DCAT, DCTERMS, FOAF, RDF, RDFS, SKOS, Graph, Literal, Namespace, URIRef
 
 from hub.catalogue import LANGUAGES, text
-from office.publishing.editions import kind_on
-from office.record.archive import akoma
+from office.decisions.record.archive import akoma
+from office.public.publishing.editions import kind_on
 from portal.opendata.datasets import DATASETS, Download
 from portal.opendata.formats import TYPES, ending
 from portal.opendata.published import PublicData

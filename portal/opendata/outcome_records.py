@@ -9,11 +9,11 @@ from collections.abc import Iterable, Iterator
 
 from msgspec import UnsetType
 
-from office.official.document import Block, Paragraph, Table
-from office.official.inline_styles import display_block
-from office.publishing.papers import Correction
-from office.publishing.petitions.public import statuses_by_key
-from office.publishing.resolutions.public import PublishedResolution
+from office.public.publishing.papers import Correction
+from office.public.publishing.petitions.public import statuses_by_key
+from office.public.publishing.resolutions.public import PublishedResolution
+from office.text.official.document import Block, Paragraph, Table
+from office.text.official.inline_styles import display_block
 from portal.opendata.formats import DataRecord, pick_fields
 from portal.opendata.published import PublicData
 

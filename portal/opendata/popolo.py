@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from hashlib import sha256
 
-from office.publishing.sessions.public import Delegate, Session, Vote
+from office.public.publishing.sessions.public import Delegate, Session, Vote
 from portal.opendata.formats import DataRecord, pick_fields
 from portal.opendata.published import PublicData
 from portal.opendata.session_records import box_of, candidates_of, described

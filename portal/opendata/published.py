@@ -9,17 +9,17 @@ from urllib.parse import quote
 from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
-from office.feedback.public import PublicCase, ViewerKind, public_head
-from office.feedback.rules import UNCOUNTED
-from office.feedback.tables import FeedbackCase, cases
+from office.casework.feedback.public import PublicCase, ViewerKind, public_head
+from office.casework.feedback.rules import UNCOUNTED
+from office.casework.feedback.tables import FeedbackCase, cases
 from office.kit.council.profile import module_on
 from office.kit.database.records import fetch_all
-from office.publishing.look.public import Look, look_of
-from office.publishing.meetings.public import Meeting, meetings
-from office.publishing.petitions.public import PublishedPetition, petitions
-from office.publishing.promises.public import PublishedPromise, promises
-from office.publishing.resolutions.public import PublishedResolution, resolutions
-from office.publishing.sessions.public import (
+from office.public.publishing.look.public import Look, look_of
+from office.public.publishing.meetings.public import Meeting, meetings
+from office.public.publishing.petitions.public import PublishedPetition, petitions
+from office.public.publishing.promises.public import PublishedPromise, promises
+from office.public.publishing.resolutions.public import PublishedResolution, resolutions
+from office.public.publishing.sessions.public import (
     Delegate,
     Session,
     TermRecord,

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
-from office.publishing.sessions.public import (
+from office.public.publishing.sessions.public import (
     CHOICES,
     Session,
     TermRecord,

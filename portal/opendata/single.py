@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
-from office.kit.tables.words import normalize_text
-from office.publishing.resolutions.public import PublishedResolution, resolution
-from office.publishing.sessions.public import Session, Vote, session
+from office.kit.tabular.words import normalize_text
+from office.public.publishing.resolutions.public import PublishedResolution, resolution
+from office.public.publishing.sessions.public import Session, Vote, session
 from portal.opendata import outcome_records, popolo, session_records, texts
 from portal.opendata.datasets import Write
 from portal.opendata.formats import table

@@ -6,11 +6,11 @@ from itertools import groupby
 from xml.etree.ElementTree import Element
 
 from hub.catalogue import LANGUAGES
-from office.official.document import Official
-from office.publishing.sessions.public import Session, Sitting, Speech, Vote, word_result
-from office.record.archive import akoma
-from office.record.archive.akoma import add
-from office.record.archive.holdings import slug
+from office.decisions.record.archive import akoma
+from office.decisions.record.archive.akoma import add
+from office.decisions.record.archive.holdings import slug
+from office.public.publishing.sessions.public import Session, Sitting, Speech, Vote, word_result
+from office.text.official.document import Official
 from portal.opendata.formats import Files
 from portal.opendata.published import PublicData
 

@@ -3,9 +3,9 @@
 from msgspec import json
 from starlette.responses import Response
 
+from office.council.places.queries import commune_names
 from office.kit.formats import format_number
-from office.places.queries import commune_names
-from office.publishing.editions import kind_on
+from office.public.publishing.editions import kind_on
 from portal.council.layout import render_page
 from portal.kit.requests import PortalRequest
 from portal.opendata.cache import AN_HOUR

@@ -11,16 +11,16 @@ from starlette.responses import JSONResponse, Response
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.typed_text import within
-from office.feedback import identity, store
-from office.feedback.intake import KINDS, LONGEST_WORDS, Report
-from office.feedback.public import ViewerKind, public_head
-from office.feedback.rules import OPEN, State, format_code
-from office.feedback.store import main_case
-from office.feedback.tables import FeedbackCase
+from office.casework.feedback import identity, store
+from office.casework.feedback.intake import KINDS, LONGEST_WORDS, Report
+from office.casework.feedback.public import ViewerKind, public_head
+from office.casework.feedback.rules import OPEN, State, format_code
+from office.casework.feedback.store import main_case
+from office.casework.feedback.tables import FeedbackCase
+from office.council.maps.queries import commune_at, villages_of
+from office.council.places.queries import commune_on
 from office.kit.formats import format_weekday, parse_id
 from office.kit.forms.fields import normalize_phone
-from office.maps.queries import commune_at, villages_of
-from office.places.queries import commune_on
 from portal.following.rules import point_in
 from portal.kit.intake import KeyStatus, PreviousReport, read_key_status
 from portal.kit.rendering import render

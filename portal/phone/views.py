@@ -11,12 +11,12 @@ from starlette.responses import JSONResponse, Response
 
 from hub.catalogue import catalogue
 from hub.errors import UserError
-from office.citizen_inbox.queries import takes_submissions
-from office.feedback import switches
-from office.feedback.intake import KINDS, LONGEST_WORDS
+from office.casework.feedback import switches
+from office.casework.feedback.intake import KINDS, LONGEST_WORDS
+from office.council.maps.queries import commune_at, has_map, villages_of
+from office.council.places.queries import commune_names
 from office.kit.formats import parse_id
-from office.maps.queries import commune_at, has_map, villages_of
-from office.places.queries import commune_names
+from office.public.citizen_inbox.queries import takes_submissions
 from portal.following.rules import point_in
 from portal.kit.proof_of_work import KEY
 from portal.kit.rendering import render, status_of

@@ -7,7 +7,12 @@ from collections import Counter
 from collections.abc import Iterable
 from datetime import date
 
-from office.publishing.promises.public import Outcome, PublishedPromise, Verdict, count_verdicts
+from office.public.publishing.promises.public import (
+    Outcome,
+    PublishedPromise,
+    Verdict,
+    count_verdicts,
+)
 
 _URGENCY = {Verdict.NOT_KEPT: 0, Verdict.OPEN: 1, Verdict.KEPT_LATE: 2, Verdict.KEPT: 2}
 

@@ -4,11 +4,11 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from office.kit.formats import parse_id
-from office.kit.tables.words import normalize_text
-from office.publishing.petitions.public import find_by_keys
-from office.publishing.promises import public
-from office.publishing.resolutions.public import resolution
-from office.publishing.sessions.public import sessions
+from office.kit.tabular.words import normalize_text
+from office.public.publishing.petitions.public import find_by_keys
+from office.public.publishing.promises import public
+from office.public.publishing.resolutions.public import resolution
+from office.public.publishing.sessions.public import sessions
 from portal.council.layout import render_page
 from portal.council.paging import Paged, url_with
 from portal.kit.page import Page

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from office.publishing.promises.public import promises
+from office.public.publishing.promises.public import promises
 from portal.council.entry import Entry, with_tasks
 from portal.kit.requests import PortalRequest
 

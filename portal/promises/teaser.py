@@ -1,6 +1,6 @@
 """The promises that need watching most, for the home page."""
 
-from office.publishing.promises.public import promises
+from office.public.publishing.promises.public import promises
 from portal.kit.requests import PortalRequest
 from portal.promises.counts import count_promises, urgent_first
 

@@ -10,25 +10,25 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
-from office.citizen_inbox import receipts
-from office.citizen_inbox.status import status_of_moved_case
-from office.documents.redaction.outbound import outbound_content
-from office.feedback.intake import CITIZEN
-from office.feedback.links import key_in
-from office.feedback.photos.metadata import clean_photo
-from office.feedback.tables import Reporter, reporters
+from office.casework.feedback.intake import CITIZEN
+from office.casework.feedback.links import key_in
+from office.casework.feedback.photos.metadata import clean_photo
+from office.casework.feedback.tables import Reporter, reporters
+from office.casework.petitions import store as petitions
+from office.casework.petitions.evaluation import voters
+from office.casework.petitions.evaluation.places import places_of
+from office.casework.petitions.rules import Confirmation
 from office.kit.changes import change
 from office.kit.database.records import fetch_one
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.petitions import store as petitions
-from office.petitions.evaluation import voters
-from office.petitions.evaluation.places import places_of
-from office.petitions.rules import Confirmation
-from office.submissions import store, subjects
-from office.submissions.subjects import RequestSubject
-from office.submissions.tracks import Status
+from office.public.citizen_inbox import receipts
+from office.public.citizen_inbox.status import status_of_moved_case
+from office.public.submissions import store, subjects
+from office.public.submissions.subjects import RequestSubject
+from office.public.submissions.tracks import Status
+from office.sessions.documents.redaction.outbound import outbound_content
 from portal.following.rendering import reporter_page
 from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import status_page

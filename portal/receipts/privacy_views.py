@@ -8,14 +8,14 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
-from office.deadlines.calculator import load_deadlines
-from office.feedback.intake import CITIZEN
+from office.casework.feedback.intake import CITIZEN
+from office.council.deadlines.calculator import load_deadlines
 from office.kit.changes import change
-from office.sender_data.queries import copy_of, copy_open_until, find_sender
-from office.submissions import data_requests, subjects
-from office.submissions.data_requests import LIMITS, REPLY_LIMIT, Kind, State
-from office.submissions.subjects import RequestSubject
-from office.submissions.tracks import tracks
+from office.public.sender_data.queries import copy_of, copy_open_until, find_sender
+from office.public.submissions import data_requests, subjects
+from office.public.submissions.data_requests import LIMITS, REPLY_LIMIT, Kind, State
+from office.public.submissions.subjects import RequestSubject
+from office.public.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, clean_text
 from portal.kit.modules import link_on

@@ -8,13 +8,13 @@ from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.citizen_inbox.receipts import status_of
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
-from office.privacy.reissues import reissue_times
-from office.submissions import data_requests, store, subjects
-from office.submissions.codes import current_code
-from office.submissions.tracks import tracks
+from office.public.citizen_inbox.receipts import status_of
+from office.public.submissions import data_requests, store, subjects
+from office.public.submissions.codes import current_code
+from office.public.submissions.tracks import tracks
+from office.text.privacy.reissues import reissue_times
 from portal.council.layout import render_page
 from portal.kit.preferences import save_preferences
 from portal.kit.requests import PortalRequest

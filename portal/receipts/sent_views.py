@@ -10,21 +10,21 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 from starlette.responses import JSONResponse, Response
 
-from office.citizen_inbox import receipts
-from office.citizen_inbox.queries import is_protected
-from office.citizen_inbox.status import status_of_moved_case
-from office.citizen_inbox.trail import follow_case
-from office.feedback import identity
-from office.feedback import store as cases
-from office.feedback.links import find_key_holder, key_in
-from office.feedback.public import ViewerKind, public_head
-from office.feedback.rules import code_in, format_code
+from office.casework.feedback import identity
+from office.casework.feedback import store as cases
+from office.casework.feedback.links import find_key_holder, key_in
+from office.casework.feedback.public import ViewerKind, public_head
+from office.casework.feedback.rules import code_in, format_code
 from office.kit.text import format_timestamp, gist
-from office.privacy.reissues import reissue_times
-from office.submissions import data_requests, store, subjects
-from office.submissions.codes import current_code, submission_in
-from office.submissions.data_requests import DataRequest, Kind
-from office.submissions.tracks import tracks
+from office.public.citizen_inbox import receipts
+from office.public.citizen_inbox.queries import is_protected
+from office.public.citizen_inbox.status import status_of_moved_case
+from office.public.citizen_inbox.trail import follow_case
+from office.public.submissions import data_requests, store, subjects
+from office.public.submissions.codes import current_code, submission_in
+from office.public.submissions.data_requests import DataRequest, Kind
+from office.public.submissions.tracks import tracks
+from office.text.privacy.reissues import reissue_times
 from portal.council.layout import render_page
 from portal.kit.modules import link_on
 from portal.kit.requests import PortalRequest

@@ -10,12 +10,17 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from office.documents.compare.clauses import Place
-from office.official.document import Block, Paragraph, Style
-from office.publishing.resolutions.comparison import Passage, passages, text_of
-from office.publishing.resolutions.shapes import ANNEX, PublishedResolution, Relation, Wording
-from office.record.archive.outline import id_of
-from office.record.resolutions.text.pieces import mark_in
+from office.decisions.record.archive.outline import id_of
+from office.decisions.record.resolutions.text.pieces import mark_in
+from office.public.publishing.resolutions.comparison import Passage, passages, text_of
+from office.public.publishing.resolutions.shapes import (
+    ANNEX,
+    PublishedResolution,
+    Relation,
+    Wording,
+)
+from office.sessions.documents.compare.clauses import Place
+from office.text.official.document import Block, Paragraph, Style
 
 
 class Part(NamedTuple):

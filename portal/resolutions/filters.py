@@ -9,10 +9,10 @@ from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
+from office.decisions.record.life.rules import PARTLY as PARTLY
 from office.kit.search.rules import clean_query
-from office.publishing.resolutions.public import PublishedResolution
-from office.record.life.rules import PARTLY as PARTLY
-from office.similarity.questions import read_question
+from office.public.publishing.resolutions.public import PublishedResolution
+from office.text.similarity.questions import read_question
 from portal.council.entry import Entry
 from portal.finder.answers import find_answers
 from portal.kit.requests import PortalRequest

@@ -10,16 +10,16 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.download import file_response
-from office.documents.compare.rules import merged_words
-from office.documents.redaction.outbound import outbound_content
+from office.decisions.library.acts import Act
 from office.kit.formats import parse_id
-from office.library.acts import Act
-from office.publishing.conclusions.public import conclusions
-from office.publishing.petitions.public import find_by_keys
-from office.publishing.promises.public import promises
-from office.publishing.resolutions import public
-from office.publishing.resolutions.comparison import passages, text_of
-from office.publishing.sessions.public import session
+from office.public.publishing.conclusions.public import conclusions
+from office.public.publishing.petitions.public import find_by_keys
+from office.public.publishing.promises.public import promises
+from office.public.publishing.resolutions import public
+from office.public.publishing.resolutions.comparison import passages, text_of
+from office.public.publishing.sessions.public import session
+from office.sessions.documents.compare.rules import merged_words
+from office.sessions.documents.redaction.outbound import outbound_content
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.page import Page

@@ -11,11 +11,15 @@ from functools import lru_cache
 from msgspec.structs import replace
 
 from hub.catalogue import text as translate
+from office.decisions.library.search.passages import Passage
 from office.kit.search.sources import joined
-from office.library.search.passages import Passage
-from office.publishing.resolutions.comparison import text_of
-from office.publishing.resolutions.public import PublishedResolution, resolutions, searchable_act
-from office.publishing.resolutions.shapes import Wording
+from office.public.publishing.resolutions.comparison import text_of
+from office.public.publishing.resolutions.public import (
+    PublishedResolution,
+    resolutions,
+    searchable_act,
+)
+from office.public.publishing.resolutions.shapes import Wording
 from portal.council.entry import Entry, with_tasks
 from portal.kit.requests import PortalRequest
 from portal.resolutions.articles import parts_of, whole_text

@@ -7,12 +7,12 @@ is an article, clause or point. A part is an article or annex, and a passage one
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from office.documents.compare.clauses import Place
-from office.library.acts import Act, grounds_key
-from office.publishing.resolutions.shapes import Wording
-from office.record.life.force import Force
-from office.record.life.relation import Limit
-from office.record.life.rules import IN_FORCE
+from office.decisions.library.acts import Act, grounds_key
+from office.decisions.record.life.force import Force
+from office.decisions.record.life.relation import Limit
+from office.decisions.record.life.rules import IN_FORCE
+from office.public.publishing.resolutions.shapes import Wording
+from office.sessions.documents.compare.clauses import Place
 from portal.resolutions.articles import Part
 
 

@@ -1,6 +1,6 @@
 """The newest resolutions, for the home page."""
 
-from office.publishing.resolutions.public import resolutions
+from office.public.publishing.resolutions.public import resolutions
 from portal.kit.requests import PortalRequest
 
 

@@ -4,8 +4,8 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.download import file_response
-from office.documents.redaction.outbound import outbound_content
-from office.publishing.outcomes.public import proof
+from office.public.publishing.outcomes.public import proof
+from office.sessions.documents.redaction.outbound import outbound_content
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest
 

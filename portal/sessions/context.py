@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.sessions import public
+from office.public.publishing.sessions import public
 from portal.council.layout import render_page
 from portal.kit.requests import PortalRequest
 from portal.sessions.texts import FOR_TEMPLATES

@@ -5,9 +5,9 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from office.kit.tables.words import normalize_text
-from office.publishing.meetings.public import communes_meant
-from office.publishing.sessions.public import Delegate
+from office.kit.tabular.words import normalize_text
+from office.public.publishing.meetings.public import communes_meant
+from office.public.publishing.sessions.public import Delegate
 from portal.kit.requests import PortalRequest
 from portal.kit.spelling import matches_name
 

@@ -8,12 +8,12 @@ from zipfile import ZipFile, ZipInfo
 from starlette.responses import Response
 
 from hub.web.download import file_response, safe_name
-from office.documents.redaction.outbound import outbound_content, outbound_file
 from office.kit.files.content import storage_key, stored_content
 from office.kit.files.store import Store, open_store
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.sessions.public import Session
+from office.public.publishing.sessions.public import Session
+from office.sessions.documents.redaction.outbound import outbound_content, outbound_file
 from portal.kit.requests import PortalRequest
 from portal.sessions.context import get_session
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.kinds import ItemStage, Stage
 
 if TYPE_CHECKING:
-    from office.publishing.sessions.public import Session, Sitting
+    from office.public.publishing.sessions.public import Session, Sitting
     from portal.live.public_state import LiveView
 
 _TAKEN = (ItemStage.UNDER_WAY, ItemStage.FINISHED)

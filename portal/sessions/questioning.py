@@ -9,10 +9,10 @@ from starlette.responses import Response
 
 from hub.meeting.state.question_state import OfficeHolder
 from office.kit.shortcuts import truthy_or_404
-from office.kit.tables.words import search_words
-from office.publishing.promises.public import promises
-from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import Question, Session, SpokenPromise, Topic
+from office.kit.tabular.words import search_words
+from office.public.publishing.promises.public import promises
+from office.public.publishing.resolutions.public import resolutions
+from office.public.publishing.sessions.public import Question, Session, SpokenPromise, Topic
 from portal.kit.requests import PortalRequest
 from portal.promises.counts import count_promises
 from portal.sessions.context import get_session, show_session

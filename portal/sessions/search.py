@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from hub.catalogue import LANGUAGES
 from hub.catalogue import text as translate
 from office.kit.search.sources import joined
-from office.publishing.sessions.public import Session, word_result
+from office.public.publishing.sessions.public import Session, word_result
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 from portal.sessions.context import published_sessions

@@ -5,7 +5,7 @@ from collections import Counter
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from hub.meeting.votes.descriptions import INCIDENTAL
-from office.publishing.sessions.public import Session
+from office.public.publishing.sessions.public import Session
 from portal.kit.requests import PortalRequest
 from portal.live.public_state import public_sitting
 from portal.sessions.context import published_sessions

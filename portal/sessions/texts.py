@@ -2,10 +2,10 @@
 
 from datetime import date
 
+from office.casework.petitions.meetings.rules import short_group
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.rendering import hours
 from office.kit.search.sources import joined
-from office.petitions.meetings.rules import short_group
 
 
 def day_of(planned: str) -> date | None:

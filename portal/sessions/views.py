@@ -13,7 +13,7 @@ from starlette.responses import Response
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.votes.descriptions import INCIDENTAL
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.sessions.public import (
+from office.public.publishing.sessions.public import (
     Item,
     PublishedDocument,
     Session,

@@ -6,9 +6,9 @@ from hub.meeting.kinds import Form
 from hub.meeting.rules.thresholds import percent
 from office.kit.rendering import format_percent as as_percent
 from office.kit.shortcuts import truthy_or_404
-from office.official.citations import format_citation
-from office.publishing.resolutions.public import PublishedResolution, resolutions
-from office.publishing.sessions.public import Session, Vote, overturned_votes, was_annulled
+from office.public.publishing.resolutions.public import PublishedResolution, resolutions
+from office.public.publishing.sessions.public import Session, Vote, overturned_votes, was_annulled
+from office.text.official.citations import format_citation
 from portal.council.layout import render_page
 from portal.kit.requests import PortalRequest
 from portal.sessions.context import get_session, show_session

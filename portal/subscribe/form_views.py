@@ -9,10 +9,10 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
-from office.subscriptions import rules, store
-from office.subscriptions.jobs import invite_soon
-from office.subscriptions.subjects import TOPIC, Directory, FollowedSubject, Kind
-from office.subscriptions.tables import Channel
+from office.public.subscriptions import rules, store
+from office.public.subscriptions.jobs import invite_soon
+from office.public.subscriptions.subjects import TOPIC, Directory, FollowedSubject, Kind
+from office.public.subscriptions.tables import Channel
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, form_key, read_line
 from portal.kit.intake import UNPROVEN_TOTAL_FACTOR

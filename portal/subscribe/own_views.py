@@ -14,11 +14,11 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
-from office.publishing.editions import stamp
-from office.subscriptions import rules, store
-from office.subscriptions.subjects import Directory
-from office.subscriptions.tables import Digest, Subscriber, digests
-from office.subscriptions.timeline import Timelines
+from office.public.publishing.editions import stamp
+from office.public.subscriptions import rules, store
+from office.public.subscriptions.subjects import Directory
+from office.public.subscriptions.tables import Digest, Subscriber, digests
+from office.public.subscriptions.timeline import Timelines
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.portal import Portal

@@ -4,9 +4,9 @@ from functools import partial
 
 from starlette.responses import Response
 
-from office.calendars.rules import week_title
 from office.kit.shortcuts import or_404
-from office.publishing.weeks.public import weeks
+from office.planning.calendars.rules import week_title
+from office.public.publishing.weeks.public import weeks
 from portal.council.layout import render_page
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest

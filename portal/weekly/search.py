@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.search.sources import joined
-from office.publishing.weeks.public import weeks
+from office.public.publishing.weeks.public import weeks
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 

@@ -16,7 +16,7 @@ LANGUAGES = ("vi", "en")
 # A file of the catalogue, or a slice's own: its keys begin with the name of the file or slice.
 WORD_FILES = (
     re.compile(rf"{FOLDER}/(?P<language>\w+)/(?P<area>\w+)\.json"),
-    re.compile(r"(?:office|portal)/(?:\w+/)?(?P<area>\w+)/words/(?P<language>\w+)\.json"),
+    re.compile(r"(?:office|portal)/(?:\w+/){0,2}(?P<area>\w+)/words/(?P<language>\w+)\.json"),
 )
 # Folders whose strings are not shown to anybody.
 PACKAGE_LISTS = (

@@ -27,7 +27,7 @@ from bench.rounds import Invalid, Round
 from bench.viewers import Known
 from hub.meeting.kinds import VoteStage
 from tests.hub.meeting.sentences import Sitting85
-from tests.pace import Pace
+from tests.support.pace import Pace
 
 type Figures = dict[str, Any]
 

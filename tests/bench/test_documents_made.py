@@ -8,14 +8,14 @@ from sqlalchemy import Engine, true
 from bench.documents_made import PAGES, fill_archive, load_archive
 from db.engine import OFFICE_FILE
 from hub.settings import Settings
-from office.documents.fulltext.search import Filters, find
-from office.documents.fulltext.tables import page_terms
-from office.documents.tables import documents, pages, renditions, versions
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from office.kit.search.rules import parse
 from office.kit.search.tables import search_terms
-from tests.migrated import lay_out
+from office.sessions.documents.fulltext.search import Filters, find
+from office.sessions.documents.fulltext.tables import page_terms
+from office.sessions.documents.tables import documents, pages, renditions, versions
+from tests.support.migrated import lay_out
 
 
 def contents(office: Engine) -> list[object]:

@@ -6,8 +6,8 @@ from types import ModuleType
 import pytest
 
 from bench import media, media_beside, media_janus, media_many, media_sitting, media_watching
-from tests.machine import needs
-from tests.pace import Pace
+from tests.support.machine import needs
+from tests.support.pace import Pace
 
 pytestmark = [
     pytest.mark.timeout(120),

@@ -6,7 +6,7 @@ import pytest
 
 from bench import clerks, office, rounds
 from tests.nghitruong.cli.typed import asked, done
-from tests.servers import wait_until
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
 

@@ -9,8 +9,12 @@ from bench.__main__ import UNABLE, main
 from bench.speech import write_wave
 from bench.speech_clips import TEXTS, half_of
 from bench.speech_scoring import compare, normalise, paired_interval
-from tests.office.record.transcripts.conftest import model
-from tests.office.record.transcripts.reciting import SENTENCE, reciting_model, spoken_samples
+from tests.office.decisions.record.transcripts.conftest import model
+from tests.office.decisions.record.transcripts.reciting import (
+    SENTENCE,
+    reciting_model,
+    spoken_samples,
+)
 
 __all__ = ["model"]
 

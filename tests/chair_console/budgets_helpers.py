@@ -2,10 +2,10 @@
 
 from playwright.async_api import Page
 
-from tests.browsing import pictured
-from tests.budgets import DESKS, Budget, measure, over_budget
 from tests.chair_console.chamber import ARTEFACTS
-from tests.layout import Size, layout_faults
+from tests.support.browsing import pictured
+from tests.support.budgets import DESKS, Budget, measure, over_budget
+from tests.support.layout import Size, layout_faults
 
 SIZES = (Size(1024, 768), *reversed(DESKS))
 # Only the controls outside the lists count, since a list has one in each line.

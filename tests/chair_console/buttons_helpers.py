@@ -1,6 +1,6 @@
 """What `test_buttons.py` shares with other tests."""
 
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 class Desk:

@@ -17,7 +17,7 @@ from nghitruong.demo.screen import SocketScreen
 from tests.delegate_ui.sitting import CHAIR, CLERK, DELEGATES, DISCUSSION, SITTING, council
 from tests.delegate_ui.wire import Wire
 from tests.hub.served import Hub, Told
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 SMALL, LARGE = (1366, 768), (1920, 1080)
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/console"

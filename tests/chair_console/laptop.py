@@ -6,7 +6,7 @@ from typing import NamedTuple
 from playwright.async_api import Page, expect
 
 from tests.chair_console.page import gold, press_gold, settled
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 MAX_STEPS = 12  # for one item
 

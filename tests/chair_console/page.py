@@ -2,8 +2,8 @@
 
 from playwright.async_api import Locator, Page
 
-from tests.browsing import grave, pictured
 from tests.chair_console.chamber import ARTEFACTS
+from tests.support.browsing import grave, pictured
 
 # Text smaller than 14 px and keys smaller than 48 px; the hall's picture in small is a picture.
 TOO_SMALL = """() => {

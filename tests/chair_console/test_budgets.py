@@ -23,7 +23,6 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
-from tests.browsing import pictured
 from tests.chair_console import groups_helpers
 from tests.chair_console.box.hall import a_council, a_hall
 from tests.chair_console.budgets_helpers import (
@@ -52,7 +51,8 @@ from tests.delegate_ui.sitting import (
 )
 from tests.hub.served import Hub
 from tests.hub.verifiable.council import MEMBERS
-from tests.layout import Size
+from tests.support.browsing import pictured
+from tests.support.layout import Size
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

@@ -19,7 +19,7 @@ from tests.chair_console.buttons_helpers import Desk
 from tests.chair_console.page import gold, other, picture, press_gold
 from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.office.record.resolutions import council
+from tests.office.decisions.record.resolutions import council
 from tests.office.secretariat import ONE
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]

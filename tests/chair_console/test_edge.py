@@ -11,7 +11,7 @@ from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, pre
 from tests.chair_console.page import from_menu, gold, other, press_gold, says, settled, sound
 from tests.chair_console.sitting_helpers import REGISTERED, asks
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, SON, YEN
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 TALKING = (present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))

@@ -10,7 +10,7 @@ from tests.delegate_ui.sitting import HA, NAMED, SECRETARY, SON
 from tests.media.screens.lobby_bell_helpers import sitting
 from tests.media.signalling.lobby_frames_helpers import knocks
 from tests.media.through_hub import a_hall
-from tests.pace import PATIENCE, PATIENCE_MS
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(60), pytest.mark.usefixtures("bundled")]
 

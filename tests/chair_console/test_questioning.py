@@ -4,8 +4,8 @@ import pytest
 
 from tests.chair_console.chamber import Chamber
 from tests.delegate_ui.sitting import CHAIR
-from tests.pace import PATIENCE
-from tests.questioning_helpers import PREPARED, plan
+from tests.screens.questioning_helpers import PREPARED, plan
+from tests.support.pace import PATIENCE
 
 pytestmark = pytest.mark.timeout(60)
 

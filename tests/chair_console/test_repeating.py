@@ -10,7 +10,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from tests.chair_console.buttons_helpers import Desk
 from tests.chair_console.page import other, picture, press_gold, sound
 from tests.hub.meeting.sentences import CHAIR
-from tests.office.record.resolutions import council
+from tests.office.decisions.record.resolutions import council
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -15,11 +15,11 @@ from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Seat, SeatPlan
 from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.browsing import grave, looks
 from tests.chair_console.chamber import LARGE, OPENED, SMALL, Chamber
 from tests.chair_console.page import SCROLLS, says, sound
 from tests.chair_console.room_helpers import LONGEST_TITLE
 from tests.delegate_ui.sitting import CHAIR, CLERK, SITTING, council
+from tests.support.browsing import grave, looks
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LONGEST_NAME = "Nguyễn Phương Thường Quỳnh"

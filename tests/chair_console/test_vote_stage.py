@@ -21,7 +21,7 @@ from tests.chair_console.series_helpers import LIST
 from tests.chair_console.voting_helpers import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 ENTER = "Nhập kết quả kiểm phiếu"

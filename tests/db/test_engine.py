@@ -14,7 +14,7 @@ from db.accounts import account, device
 from db.engine import LIVE_FILE, live_engine, office_engine, truncate_wal, write
 from db.migrate import upgrade
 from db.wal import WAL_BYTES
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 ROW = {"person": "A1", "name": "An", "login": "a1", "created_at": 1}
 

@@ -10,7 +10,7 @@ from sqlalchemy.exc import IntegrityError
 from db import journal
 from db.engine import live_engine, write
 from db.tables import live
-from tests.servers import Postgres
+from tests.support.servers import Postgres
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ import pytest
 
 from db.engine import office_engine
 from db.polling import Poller
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 async def test_a_query_that_outlives_its_task_leaves_no_connection_open(tmp_path):

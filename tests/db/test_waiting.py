@@ -10,8 +10,8 @@ from sqlalchemy.exc import OperationalError
 from db import postgres, waiting
 from db.engine import OFFICE_FILE, office_engine, write, write_rows
 from db.faults import is_busy
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 def somebody_waits(folder) -> bool:

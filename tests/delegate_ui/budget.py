@@ -1,6 +1,6 @@
 """What the tablet's bars and controls may take of its screen."""
 
-from tests.budgets import Budget
+from tests.support.budgets import Budget
 
 BARS = ".top, .af-edge, .edge:not(.af-edge *)"
 ON_TABLET = Budget(BARS, most_bars=0.2, most_controls=22)

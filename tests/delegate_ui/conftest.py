@@ -31,8 +31,8 @@ from tests.delegate_ui.sitting import (
 from tests.delegate_ui.wire import Wire
 from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub, Told
-from tests.menus import choose
-from tests.pace import PATIENCE_MS
+from tests.support.menus import choose
+from tests.support.pace import PATIENCE_MS
 
 ROOT = Path(__file__).resolve().parents[2]
 LANDSCAPE, PORTRAIT, PHONE = (1280, 800), (800, 1280), (390, 844)

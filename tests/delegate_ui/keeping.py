@@ -8,9 +8,9 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
-from tests.browsing import QUICK
 from tests.delegate_ui.conftest import LANDSCAPE, Hall, Tablet
-from tests.pace import PATIENCE, PATIENCE_MS
+from tests.support.browsing import QUICK
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 # Opening a database that is not there would make it, also one deleted a moment after the listing.
 RECORDS = """async () => {

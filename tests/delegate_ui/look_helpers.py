@@ -2,7 +2,6 @@
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.speaking.registration import OpenRegistration
-from tests.browsing import ROOT, grave, pictured
 from tests.delegate_ui.conftest import (
     DISCUSSED,
     LANDSCAPE,
@@ -15,7 +14,8 @@ from tests.delegate_ui.conftest import (
     present,
 )
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION
-from tests.layout import layout_faults
+from tests.support.browsing import ROOT, grave, pictured
+from tests.support.layout import layout_faults
 
 ARTEFACTS = ROOT / "artefacts/tablet"
 SIZES = {"landscape": LANDSCAPE, "portrait": PORTRAIT, "phone": PHONE}

@@ -7,7 +7,7 @@ from playwright.async_api import Locator, expect
 
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.reading import Point, reads, touch
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 OUTBOX = "Object.keys(localStorage).filter((key) => key.startsWith('nghitruong.notes.')).length"
 

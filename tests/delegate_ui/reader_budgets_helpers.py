@@ -2,9 +2,9 @@
 
 from playwright.async_api import Page
 
-from tests.browsing import ROOT, pictured
-from tests.budgets import PHONE, TABLETS, Budget, over_budget
-from tests.layout import Size, layout_faults
+from tests.support.browsing import ROOT, pictured
+from tests.support.budgets import PHONE, TABLETS, Budget, over_budget
+from tests.support.layout import Size, layout_faults
 
 ARTEFACTS = ROOT / "artefacts/reader"
 BARS = ".top, .rd-tools, .af-edge, .edge:not(.af-edge *)"

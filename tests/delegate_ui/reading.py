@@ -8,12 +8,12 @@ from typing import Any
 from playwright.async_api import FloatRect, Locator
 
 from hub.meeting.speaking.registration import OpenRegistration
-from office.documents.compare.summary import COUNT_CHANGES
-from office.documents.rules import Kind
 from office.kit.jobs.worker import Worker
+from office.sessions.documents.compare.summary import COUNT_CHANGES
+from office.sessions.documents.rules import Kind
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, Hall, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, RESOLUTION
-from tests.office.documents.papers import TEXT, Papers, papers_in
+from tests.office.sessions.documents.papers import TEXT, Papers, papers_in
 
 TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
 DRAFT = (

@@ -7,7 +7,7 @@ from hub.meeting.people import Group, Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan, Session, Sitting
-from tests.days import day_ahead
+from tests.support.days import day_ahead
 
 CHAIR, SECRETARY, CLERK, CLERK_2, TECHNICIAN = "D01", "TK1", "VP1", "VP2", "KT1"
 HA, SON, PHONG, YEN, REMOTE = "D07", "D08", "D09", "D10", "D84"

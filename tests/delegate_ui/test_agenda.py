@@ -5,7 +5,7 @@ from playwright.async_api import expect
 
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, Hall, present
 from tests.delegate_ui.sitting import RESOLUTION_TITLE
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

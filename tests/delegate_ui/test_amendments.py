@@ -12,11 +12,11 @@ from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import looks
 from tests.delegate_ui.amendments_helpers import BY_YEN, TEXT
 from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, Hall, Tablet, present
 from tests.delegate_ui.look_helpers import dressed, looked_over
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, RESOLUTION, YEN
+from tests.support.browsing import looks
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -9,13 +9,13 @@ from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import pictured
 from tests.delegate_ui.conftest import PHONE
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import paperless, reads
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, TECHNICIAN
 from tests.delegate_ui.vote_texts_helpers import PICTURES, screen
 from tests.room_display.measuring import readable
+from tests.support.browsing import pictured
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

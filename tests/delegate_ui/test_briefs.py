@@ -9,19 +9,19 @@ import pytest
 from playwright.async_api import Locator, Route, expect
 
 from db.engine import write
-from office.documents.rules import Kind
-from office.documents.tables import paper_items
-from office.item_briefs.extracts import PREPARE, request_extracts
+from office.home.item_briefs.extracts import PREPARE, request_extracts
 from office.kit.jobs.worker import Worker
-from tests.budgets import PHONE, TABLETS
+from office.sessions.documents.rules import Kind
+from office.sessions.documents.tables import paper_items
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import RECORDS, keeps_all, reloaded_without_hub, switched_on, until
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.offline_helpers import readable_in
 from tests.delegate_ui.reading import SCROLLED, TALKING, at_page, box_of, row
 from tests.delegate_ui.sitting import DISCUSSION, HA
-from tests.office.documents.papers import Papers, papers_in
-from tests.pace import PATIENCE_MS
+from tests.office.sessions.documents.papers import Papers, papers_in
+from tests.support.budgets import PHONE, TABLETS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 

@@ -26,9 +26,7 @@ from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from office.documents.rules import Kind
-from tests.browsing import ROOT, pictured
-from tests.budgets import PHONE, TABLETS, over_budget
+from office.sessions.documents.rules import Kind
 from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
 from tests.delegate_ui.conftest import OTHERS, RESTED, present
 from tests.delegate_ui.elections_helpers import PLANNED
@@ -47,15 +45,17 @@ from tests.delegate_ui.sitting import (
     TECHNICIAN,
     YEN,
 )
-from tests.layout import Size, layout_faults
-from tests.layout_helpers import QUESTIONING, TITLE, plan
 from tests.media.devices import Tone
 from tests.media.engines.helpers import a_tone
 from tests.media.pages import talking_browser
 from tests.media.screens.afar_helpers import Screens
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
-from tests.menus import choose
-from tests.office.documents.papers import TEXT, papers_in
+from tests.office.sessions.documents.papers import TEXT, papers_in
+from tests.screens.layout_helpers import QUESTIONING, TITLE, plan
+from tests.support.browsing import ROOT, pictured
+from tests.support.budgets import PHONE, TABLETS, over_budget
+from tests.support.layout import Size, layout_faults
+from tests.support.menus import choose
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

@@ -6,11 +6,11 @@ from hub.meeting.kinds import MicrophoneMode
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import SetMicrophoneMode
 from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
-from tests.budgets import over_budget
 from tests.delegate_ui.budget import ON_TABLET
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
 from tests.delegate_ui.elections_helpers import HEAD, chosen, closed_list, naming, opened, to_list
 from tests.delegate_ui.sitting import CHAIR, HA, SON
+from tests.support.budgets import over_budget
 
 pytestmark = pytest.mark.timeout(60)
 

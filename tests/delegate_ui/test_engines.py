@@ -16,13 +16,13 @@ from tests.delegate_ui.conftest import OTHERS, RESTED, present
 from tests.delegate_ui.reading import DRAFT
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, REMOTE
 from tests.delegate_ui.wire import Wire
-from tests.engines import firefox, webkit
 from tests.hub.auth.hall import THE_HUB
 from tests.media.from_afar import discussing
 from tests.media.servers import reachable
 from tests.media.signalling.through_hub_helpers import speaking
 from tests.media.through_hub import Hall, reached
-from tests.office.documents.papers import papers_in
+from tests.office.sessions.documents.papers import papers_in
+from tests.support.engines import firefox, webkit
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

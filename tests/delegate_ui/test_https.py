@@ -15,7 +15,7 @@ from tests.delegate_ui.conftest import OPENED, OTHERS, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, RESOLUTION_TITLE, council
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -14,7 +14,6 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import pictured
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE, Hall, Tablet
 from tests.delegate_ui.look_helpers import ARTEFACTS, TALKING, VOTING, looked_over
 from tests.delegate_ui.sitting import (
@@ -27,7 +26,8 @@ from tests.delegate_ui.sitting import (
     SITTING,
     council,
 )
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import pictured
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

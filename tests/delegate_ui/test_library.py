@@ -7,8 +7,8 @@ from hub.meeting.votes.vote_end import CloseVote
 from tests.delegate_ui.conftest import RESTED, Hall
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import TALKING
-from tests.office.documents.papers import papers_in
-from tests.office.library.search.samples import QUESTION, TEA, add_checked
+from tests.office.decisions.library.search.samples import QUESTION, TEA, add_checked
+from tests.office.sessions.documents.papers import papers_in
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(120)]
 

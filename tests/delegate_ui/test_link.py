@@ -23,7 +23,7 @@ from tests.delegate_ui.conftest import (
 )
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, RESOLUTION_TITLE, SITTING
-from tests.pace import Pace
+from tests.support.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -11,7 +11,6 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
-from tests.browsing import grave, looks
 from tests.delegate_ui.conftest import (
     Hall,
     Tablet,
@@ -24,7 +23,8 @@ from tests.delegate_ui.look_helpers import (
     looked_over,
 )
 from tests.delegate_ui.sitting import HA, SECRETARY, SITTING, SON, YEN, council
-from tests.machine import needs
+from tests.support.browsing import grave, looks
+from tests.support.machine import needs
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -4,20 +4,20 @@ import asyncio
 
 import pytest
 
-from office.documents.operations import Facts, add_document, issue
-from office.documents.pipeline import erase
-from office.documents.tables import tiles
 from office.kit.files.tables import files
+from office.sessions.documents.operations import Facts, add_document, issue
+from office.sessions.documents.pipeline import erase
+from office.sessions.documents.tables import tiles
 from tests.delegate_ui.keeping import keeps_all, until
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.reading import TALKING, at_page, row
 from tests.delegate_ui.sitting import DISCUSSION
-from tests.machine import needs
-from tests.office.documents.intake.files import until as wait_until
-from tests.office.documents.papers import papers_in
-from tests.office.documents.pipeline.mill import Mill
-from tests.office.documents.pipeline.samples import map_pdf
-from tests.office.documents.rendering.tiles_helpers import text_on
+from tests.office.sessions.documents.intake.files import until as wait_until
+from tests.office.sessions.documents.papers import papers_in
+from tests.office.sessions.documents.pipeline.mill import Mill
+from tests.office.sessions.documents.pipeline.samples import map_pdf
+from tests.office.sessions.documents.rendering.tiles_helpers import text_on
+from tests.support.machine import needs
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180), needs("tesseract")]
 

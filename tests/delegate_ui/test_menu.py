@@ -3,9 +3,9 @@
 import pytest
 from playwright.async_api import expect
 
-from tests.browsing import ROOT, faults_on, pictured
 from tests.delegate_ui.reading import paperless, reads
-from tests.menus import choose
+from tests.support.browsing import ROOT, faults_on, pictured
+from tests.support.menus import choose
 
 pytestmark = pytest.mark.slow
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.browsing import looks
 from tests.delegate_ui.conftest import RESTED, Hall
 from tests.delegate_ui.elections_helpers import opened
 from tests.delegate_ui.look_helpers import dressed, looked_over
+from tests.support.browsing import looks
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -15,7 +15,7 @@ from hub.auth.service import Door
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
-from office.documents.notes.tables import notes
+from office.sessions.documents.notes.tables import notes
 from tests.delegate_ui.conftest import PHONE, PORTRAIT, Hall, Tablet
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.noting import (
@@ -32,7 +32,7 @@ from tests.delegate_ui.noting import (
 )
 from tests.delegate_ui.reading import DRAFT, at_page, from_contents, paperless, row, searches, touch
 from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

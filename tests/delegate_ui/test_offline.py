@@ -13,7 +13,6 @@ import pytest
 from hatch_build import SCREENS
 from hub.auth.certificates import authority_file
 from hub.meeting.votes.vote_end import CloseVote
-from tests.browsing import ROOT, WHOLE, looks
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import (
     CACHED,
@@ -31,7 +30,8 @@ from tests.delegate_ui.offline_helpers import readable_in
 from tests.delegate_ui.reading import DRAFT, TALKING, at_page, from_contents, paperless, reads, row
 from tests.delegate_ui.sitting import DISCUSSION, HA, SON
 from tests.hub.served import by_command
-from tests.machine import needs
+from tests.support.browsing import ROOT, WHOLE, looks
+from tests.support.machine import needs
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 

@@ -9,8 +9,6 @@ from hub.auth import accounts, sessions
 from hub.auth.audit import ActingUser
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
-from tests.browsing import CHROMIUM, ROOT, WHOLE
-from tests.days import day_ahead
 from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import (
     counts,
@@ -21,7 +19,9 @@ from tests.delegate_ui.keeping import (
 )
 from tests.delegate_ui.reading import at_page, paperless, reads, row
 from tests.delegate_ui.sitting import HA, SITTING, SON
-from tests.machine import require
+from tests.support.browsing import CHROMIUM, ROOT, WHOLE
+from tests.support.days import day_ahead
+from tests.support.machine import require
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.delegate_ui.conftest import Hall
-from tests.questioning_helpers import PREPARED, TOPIC, plan
+from tests.screens.questioning_helpers import PREPARED, TOPIC, plan
 
 pytestmark = pytest.mark.timeout(60)
 

@@ -16,8 +16,7 @@ from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
-from office.documents.rules import Kind
-from tests.budgets import PHONE, TABLETS
+from office.sessions.documents.rules import Kind
 from tests.delegate_ui.conftest import RESTED, Hall
 from tests.delegate_ui.reader_budgets_helpers import (
     ARTEFACTS,
@@ -25,7 +24,8 @@ from tests.delegate_ui.reader_budgets_helpers import (
 )
 from tests.delegate_ui.reading import LONG_PAGES, paperless, revise_and_compare
 from tests.delegate_ui.sitting import HA, RESOLUTION, SECRETARY
-from tests.layout import Size, faults_at
+from tests.support.budgets import PHONE, TABLETS
+from tests.support.layout import Size, faults_at
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

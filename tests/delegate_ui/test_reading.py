@@ -8,9 +8,8 @@ from playwright.async_api import Locator, expect
 
 from db.engine import write
 from hub.meeting.votes.vote_end import CloseVote
-from office.documents.content import GRID
-from office.documents.tables import paper_items
-from tests.browsing import looks
+from office.sessions.documents.content import GRID
+from office.sessions.documents.tables import paper_items
 from tests.delegate_ui.conftest import PHONE, RESTED, Hall, Tablet
 from tests.delegate_ui.look_helpers import dressed, looked_over
 from tests.delegate_ui.reading import (
@@ -27,7 +26,8 @@ from tests.delegate_ui.reading import (
     turn,
 )
 from tests.delegate_ui.sitting import DISCUSSION, HA
-from tests.office.documents.papers import drawn
+from tests.office.sessions.documents.papers import drawn
+from tests.support.browsing import looks
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

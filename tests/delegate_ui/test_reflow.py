@@ -7,7 +7,7 @@ from playwright.async_api import Locator, expect
 
 from db.engine import write
 from hub.meeting.sitting.closed import DecidePrivacy
-from office.documents.tables import pages
+from office.sessions.documents.tables import pages
 from tests.delegate_ui.conftest import PHONE, Hall, Tablet
 from tests.delegate_ui.keeping import keeps_all
 from tests.delegate_ui.look_helpers import looked_over

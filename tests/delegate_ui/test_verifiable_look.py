@@ -3,14 +3,14 @@
 import pytest
 
 from hub.meeting.votes.vote_results import DeclareResult
-from tests.browsing import looks
-from tests.budgets import over_budget
 from tests.delegate_ui import boxing
 from tests.delegate_ui.budget import ON_PHONE, ON_TABLET
 from tests.delegate_ui.look_helpers import SIZES, looked_over
 from tests.delegate_ui.sheet_helpers import gold
 from tests.delegate_ui.verifiable_helpers import MEMBER, reads
 from tests.hub.verifiable.council import MEMBERS
+from tests.support.browsing import looks
+from tests.support.budgets import over_budget
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 

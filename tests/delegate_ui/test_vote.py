@@ -12,7 +12,6 @@ from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import ROOT, pictured
 from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, Hall, Tablet, present
 from tests.delegate_ui.look_helpers import looked_over
 from tests.delegate_ui.sitting import (
@@ -24,6 +23,7 @@ from tests.delegate_ui.sitting import (
     RESOLUTION,
     RESOLUTION_TITLE,
 )
+from tests.support.browsing import ROOT, pictured
 
 pytestmark = pytest.mark.timeout(60)
 

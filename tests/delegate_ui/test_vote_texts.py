@@ -13,9 +13,8 @@ from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from office.documents.compare.summary import COUNT_CHANGES
-from office.documents.rules import Kind
-from tests.browsing import grave, pictured
+from office.sessions.documents.compare.summary import COUNT_CHANGES
+from office.sessions.documents.rules import Kind
 from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.reading import (
     DRAFT,
@@ -25,7 +24,8 @@ from tests.delegate_ui.reading import (
 )
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, SECRETARY, TECHNICIAN
 from tests.delegate_ui.vote_texts_helpers import PICTURES, screen
-from tests.office.documents.dossiers.sittings import work_off
+from tests.office.sessions.documents.dossiers.sittings import work_off
+from tests.support.browsing import grave, pictured
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -4,11 +4,11 @@ import pytest
 
 from hub.auth.service import Door
 from hub.meeting.kinds import Form
-from tests.browsing import ROOT, pictured
 from tests.delegate_ui.conftest import OPENED, OTHERS, present
 from tests.delegate_ui.reading import paperless
 from tests.delegate_ui.sitting import CHAIR, HA
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import ROOT, pictured
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 

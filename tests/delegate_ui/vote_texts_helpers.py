@@ -3,9 +3,9 @@
 from playwright.async_api import Page
 
 from hub.auth.service import Door
-from tests.browsing import ROOT
 from tests.delegate_ui.conftest import Hall
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import ROOT
+from tests.support.pace import PATIENCE_MS
 
 PICTURES = ROOT / "artefacts/vote-texts"
 

@@ -4,8 +4,8 @@ import os
 import subprocess
 from pathlib import Path
 
-from tests.browsing import ROOT
-from tests.pace import PATIENCE
+from tests.support.browsing import ROOT
+from tests.support.pace import PATIENCE
 
 
 def autoplay(root: Path, *words: str) -> subprocess.CompletedProcess[str]:

@@ -1,6 +1,6 @@
 """What `test_backup_page.py` shares with other tests."""
 
-from tests.pcs import PC
+from tests.support.pcs import PC
 
 DATA = "/var/lib/nghitruong"
 COMMAND = "/opt/nghitruong/bin/nghitruong"

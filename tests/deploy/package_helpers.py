@@ -12,8 +12,8 @@ import pytest
 from scripts import package
 from tests.docs.debian import Machine, bootstrap
 from tests.docs.table import CONVERTERS, DATA
-from tests.machine import require
-from tests.places import Place, places
+from tests.support.machine import require
+from tests.support.places import Place, places
 
 Layers = tuple[Path, ...]
 SECONDS = 180

@@ -3,8 +3,8 @@
 from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
-from tests.browsing import ROOT, grave, pictured
 from tests.hub.served import Hub
+from tests.support.browsing import ROOT, grave, pictured
 
 ARTEFACTS = ROOT / "artefacts/standby"
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.standby import Machine, two_machines
+from tests.support.standby import Machine, two_machines
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 
 from tests.docs.pages import commands
 from tests.docs.table import ON_TWO_PCS, answer
-from tests.pcs import PC, typed_in
-from tests.servers import wait_until
+from tests.support.pcs import PC, typed_in
+from tests.support.servers import wait_until
 
 PLACE = re.compile(r"\*(On both PCs|At A|At B)\b")
 READY_SECONDS = 60.0

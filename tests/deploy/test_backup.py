@@ -20,11 +20,11 @@ from hub.meeting.kinds import Choice, Form
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from nghitruong.demo.screen import Refusal, SocketScreen
-from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.servers import Postgres, programmes
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, programmes
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import pytest
 
 from tests.deploy.backup_page_helpers import BEFORE, COMMAND, DATA, serves
-from tests.pcs import PC, some_pcs, typed_in
-from tests.servers import wait_until
+from tests.support.pcs import PC, some_pcs, typed_in
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(400)]
 

@@ -5,8 +5,8 @@ import json
 import pytest
 
 from tests.deploy.backup_page_helpers import COMMAND, DATA
-from tests.office.documents.pipeline.samples import PROSE, docx_of
-from tests.pcs import some_pcs
+from tests.office.sessions.documents.pipeline.samples import PROSE, docx_of
+from tests.support.pcs import some_pcs
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(400)]
 

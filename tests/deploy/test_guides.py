@@ -21,17 +21,17 @@ from hub.auth.service import Door
 from hub.media_frames import Relays
 from hub.settings import Settings
 from nghitruong.demo.screen import SocketScreen
-from office.kit.tables.limits import FILE_LIMIT
-from office.session.rehearsing import views as rehearsing
+from office.kit.tabular.limits import FILE_LIMIT
+from office.sessions.session.rehearsing import views as rehearsing
 from tests.deploy.guides import shown
 from tests.deploy.units_helpers import complaints
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.placed import PlacedHub
-from tests.machine import needs
 from tests.office.secretariat import Visitor
-from tests.office.session.importing.views_helpers import IMPORT, session_file
-from tests.places import Place, at, places
-from tests.servers import open_to_other_users, wait_until
+from tests.office.sessions.session.importing.views_helpers import IMPORT, session_file
+from tests.support.machine import needs
+from tests.support.places import Place, at, places
+from tests.support.servers import open_to_other_users, wait_until
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 ORIGIN, NAME = "https://hoidong.example", "hoidong.example"

@@ -17,18 +17,18 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.record.folder import RecordLocation, verify_session
-from office.admin.health.installation import Installation
-from office.admin.health.runner import run_checks
-from tests.cluster import a_cluster
+from office.administration.admin.health.installation import Installation
+from office.administration.admin.health.runner import run_checks
 from tests.deploy.standby_desk_helpers import page_of, shown
 from tests.deploy.standby_helpers import machines
-from tests.failures import expects_error
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.pace import PATIENCE
-from tests.servers import wait_until
-from tests.standby import both
+from tests.support.cluster import a_cluster
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
+from tests.support.standby import both
 
 __all__ = ["machines"]
 pytestmark = [

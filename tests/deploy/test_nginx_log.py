@@ -9,14 +9,14 @@ import pytest
 
 from nghitruong.province import settings
 from nghitruong.province.nginx import site_config
-from tests.browsing import ROOT
 from tests.deploy.guides import shown
 from tests.hub.served import closed_port
-from tests.machine import needs
-from tests.pace import PATIENCE
 from tests.portal.helpers import is_free
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.browsing import ROOT
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.slow, needs("nginx")]
 

@@ -9,7 +9,6 @@ import pytest
 from playwright.async_api import async_playwright
 
 from scripts.environment import VERSION
-from tests.browsing import QUICK
 from tests.deploy.package_helpers import (
     INSTALL,
     Layers,
@@ -23,8 +22,9 @@ from tests.deploy.package_helpers import (
 )
 from tests.docs.debian import PERSON, SOURCES, Machine
 from tests.docs.table import DATA, ONE_READY
-from tests.office.documents.pipeline.samples import PROSE, docx_of
-from tests.office.setup.journey import first_ballot
+from tests.office.administration.setup.journey import first_ballot
+from tests.office.sessions.documents.pipeline.samples import PROSE, docx_of
+from tests.support.browsing import QUICK
 
 __all__ = ["deb", "debian", "disk"]
 

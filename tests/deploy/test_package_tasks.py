@@ -12,9 +12,9 @@ from nghitruong.province.releases import release_in
 from scripts.package_tasks import back_up, in_sitting
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import a_hub
-from tests.machine import needs
 from tests.nghitruong.province.served import a_province
 from tests.releases.opening_helpers import unpack
+from tests.support.machine import needs
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from db.peer_auth import peer_user
-from tests.machine import needs
+from tests.support.machine import needs
 
 pytestmark = pytest.mark.slow
 

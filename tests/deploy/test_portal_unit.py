@@ -3,8 +3,8 @@
 import pytest
 
 from tests.deploy.backup_page_helpers import BEFORE, COMMAND, DATA, serves
-from tests.pcs import PC, some_pcs
-from tests.servers import wait_until
+from tests.support.pcs import PC, some_pcs
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 SECONDS = 120

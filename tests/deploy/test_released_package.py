@@ -47,9 +47,9 @@ from tests.docs.pages import commands
 from tests.docs.table import DATA, ONE_READY
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.served import PatientScreen
-from tests.office.documents.pipeline.samples import PROSE, pdf_of
-from tests.places import Place
-from tests.servers import wait_until
+from tests.office.sessions.documents.pipeline.samples import PROSE, pdf_of
+from tests.support.places import Place
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 
@@ -128,7 +128,7 @@ def build_release(folder: Path, release: str) -> Path:
 
 
 @pytest.fixture(scope="module")
-def server(deb: Path, debian: Layers) -> Layers:  # noqa: F811
+def server(deb: Path, debian: Layers) -> Layers:
     with Machine(deb.parent / "server", *debian) as pc:
         run(pc, "apt-get install --no-install-recommends nginx needrestart adduser", online=True)
     return pc.layers
@@ -183,9 +183,9 @@ def check_upgrade_is_refused(pc: Machine, name: str) -> None:
 
 @pytest.mark.parametrize("release", [RELEASE, LATEST_RELEASE])
 def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
-    deb: Path,  # noqa: F811
+    deb: Path,
     release: str,
-    debian: Layers,  # noqa: F811
+    debian: Layers,
 ) -> None:
     async def open_sitting() -> None:
         async with council.screen(CHAIR, "desk") as desk:
@@ -205,8 +205,8 @@ def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
 
 
 def test_an_upgrade_from_debians_python_is_rolled_back_and_repeated(
-    deb: Path,  # noqa: F811
-    debian: Layers,  # noqa: F811
+    deb: Path,
+    debian: Layers,
 ) -> None:
     """The steps of the rollback are the manual's."""
     with booted(deb, debian) as (pc, place):
@@ -234,9 +234,9 @@ def test_an_upgrade_from_debians_python_is_rolled_back_and_repeated(
 
 
 def test_a_province_is_upgraded_lost_and_restored(
-    deb: Path,  # noqa: F811
+    deb: Path,
     server: Layers,
-    disk: str,  # noqa: F811
+    disk: str,
 ) -> None:
     mount = f"mount --mkdir {disk} /mnt/disk"
     with booted(deb, server, f"--bind={disk}") as (pc, place):

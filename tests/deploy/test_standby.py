@@ -22,16 +22,16 @@ from hub.meeting.votes.ballots import CastBallot
 from nghitruong.demo.screen import ANSWER_SECONDS, Refusal, SocketScreen, Unanswered
 from office.kit.database.backup import verify_office
 from office.kit.files.store import open_store
-from tests.cluster import a_cluster
 from tests.deploy.standby_helpers import machines
-from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.served import Hub
 from tests.nghitruong.cli.office_backup_helpers import work
-from tests.servers import wait_until
-from tests.standby import Machine, both
+from tests.support.cluster import a_cluster
+from tests.support.failures import expects_error
+from tests.support.servers import wait_until
+from tests.support.standby import Machine, both
 
 __all__ = ["machines"]
 

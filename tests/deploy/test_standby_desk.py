@@ -6,14 +6,14 @@ from pathlib import Path
 import pytest
 from playwright.async_api import Browser
 
-from tests.cluster import a_cluster
 from tests.deploy.standby_desk_helpers import page_of, shown
 from tests.deploy.standby_helpers import machines
-from tests.failures import expects_error
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
-from tests.standby import Machine, both
+from tests.support.cluster import a_cluster
+from tests.support.failures import expects_error
+from tests.support.standby import Machine, both
 
 __all__ = ["machines"]
 pytestmark = [

@@ -7,7 +7,7 @@ import pytest
 from tests.deploy.standby_page_helpers import (
     type_the_page,
 )
-from tests.pcs import PC, some_pcs
+from tests.support.pcs import PC, some_pcs
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

@@ -11,10 +11,10 @@ from redis import Redis, RedisError
 from hub.bus import Topic
 from hub.redis_bus import RedisBus
 from hub.redis_client import async_redis_client, redis_client
-from tests.machine import needs
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.slow, needs("redis-server", "openssl")]
 SCRIPT = Path(__file__).parents[2] / "deploy/standby/share-redis"

@@ -11,7 +11,7 @@ from hub.systemd import STOPPED
 from nghitruong.__main__ import parser
 from tests.deploy.guides import DOCS
 from tests.deploy.units_helpers import complaints
-from tests.machine import needs
+from tests.support.machine import needs
 
 pytestmark = pytest.mark.slow
 

@@ -12,11 +12,11 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple, Self
 
-from tests.browsing import ROOT
-from tests.machine import require
-from tests.pcs import BOOT_SECONDS, PATH, Booted, tool
-from tests.runtimes import python_downloads
-from tests.servers import wait_until
+from tests.support.browsing import ROOT
+from tests.support.machine import require
+from tests.support.pcs import BOOT_SECONDS, PATH, Booted, tool
+from tests.support.runtimes import python_downloads
+from tests.support.servers import wait_until
 
 RELEASE = "bookworm"
 PERSON = "thuky"  # an ordinary user, who may use sudo

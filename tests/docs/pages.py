@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from textwrap import dedent
 from typing import NamedTuple
 
-from tests.browsing import ROOT
 from tests.deploy.guides import NAMED, SHOWN
+from tests.support.browsing import ROOT
 
 MAKEFILE = "Makefile"
 DOCS = sorted(one.relative_to(ROOT).as_posix() for one in (ROOT / "docs").rglob("*.md"))

@@ -12,7 +12,7 @@ from subprocess import Popen
 from tests.docs import debian, table
 from tests.docs.debian import Machine
 from tests.docs.pages import Typed, Written, commands, steps
-from tests.servers import wait_until
+from tests.support.servers import wait_until
 
 LAST = 1500  # characters of what a command said that went wrong
 READY_SECONDS, SERVICE_SECONDS, END_SECONDS = 300.0, 90.0, 60.0

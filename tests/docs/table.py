@@ -115,7 +115,7 @@ ALL_READY = answer("http://127.0.0.1:810{1,2,3}/readyz")
 CONVERTERS = commands("docs/operate/install.md", "Install the document converters")[0].command
 NO_PART_MISSING = """cd / && runuser -u nghitruong -- /opt/nghitruong/bin/python -c '
 import sys
-from office.documents.pipeline.parts import command_for, missing_parts
+from office.sessions.documents.pipeline.parts import command_for, missing_parts
 sys.exit(command_for(missing_parts()) or 0)'"""
 # What must go well soon after a command.
 THEN = {

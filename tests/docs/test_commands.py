@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 
 from scripts.conventions.manual import is_for_users
-from tests.browsing import ROOT
 from tests.deploy.standby_page_helpers import type_the_page
 from tests.docs.pages import FENCE, NOT_TYPED, PAGES, SESSION, TYPED, commands, steps
 from tests.docs.reader import Reader
 from tests.docs.table import BEFORE, BEGINS, ENDS, LEFT_OUT, ON_TWO_PCS, SECTIONS, THEN
-from tests.pcs import some_pcs
+from tests.support.browsing import ROOT
+from tests.support.pcs import some_pcs
 
 LIKE_A_COMMAND = re.compile(
     r"^ *(\$ |(sudo|apt-get|systemctl|make|nghitruong|python3?|pip) "

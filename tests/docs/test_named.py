@@ -7,8 +7,8 @@ from importlib.util import find_spec
 import pytest
 
 from nghitruong.__main__ import parser
-from tests.browsing import ROOT
 from tests.docs.pages import FENCE, MAKEFILE, PAGES, commands
+from tests.support.browsing import ROOT
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.browsing import ROOT
-from tests.runtimes import fetch_runtime
+from tests.support.browsing import ROOT
+from tests.support.runtimes import fetch_runtime
 
 NEWEST = "3.15"  # the last of the classifiers in pyproject.toml
 LOCK = ROOT / "requirements/run.txt"

@@ -13,11 +13,11 @@ from httpx import AsyncClient
 from playwright.async_api import Browser, Page, async_playwright
 
 from nghitruong.demo.screen import SocketScreen
-from tests.browsing import CHROMIUM, ORDINARY
 from tests.elsewhere.machine import PATIENCE, URL
 from tests.hub.web.guests import forms_of
-from tests.machine import require
-from tests.places import tool
+from tests.support.browsing import CHROMIUM, ORDINARY
+from tests.support.machine import require
+from tests.support.places import tool
 
 PASSWORD = "sông Hương chảy qua hội trường"
 # A camera and a microphone, not leave to use them.

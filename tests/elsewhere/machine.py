@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.clocks import Clock
-from tests.places import Place, lines
-from tests.servers import wait_until
+from tests.support.clocks import Clock
+from tests.support.places import Place, lines
+from tests.support.servers import wait_until
 
 ADDRESS = "10.77.0.2"
 URL = f"https://{ADDRESS}:8000"

@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 
 from hatch_build import bundle_when_stale, install_packages
-from tests.browsing import ROOT
+from tests.support.browsing import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

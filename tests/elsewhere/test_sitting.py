@@ -14,13 +14,10 @@ from playwright.async_api import Page
 
 from hub.meeting.sitting.attendance import CheckIn
 from nghitruong.demo.screen import SocketScreen
-from tests.browsing import ROOT
 from tests.chair_console.page import TAKEN, end_sitting, gold, other, press_gold, settled
-from tests.days import day_ahead
 from tests.delegate_ui.conftest import Tablet
 from tests.elsewhere.devices import Devices, ordinary_devices, programs
 from tests.elsewhere.machine import PATIENCE, URL, Machine
-from tests.machine import needs
 from tests.media.at_home import (
     opens_microphone,
 )
@@ -28,10 +25,13 @@ from tests.media.clips.tones import heard
 from tests.media.engines.helpers import a_tone
 from tests.media.screens.afar_helpers import entered, let_in
 from tests.office.secretariat import ONE, read_pdf
-from tests.office.session.people.helpers import pin_on
-from tests.places import places
-from tests.servers import wait_until
-from tests.whole_sitting_helpers import cast
+from tests.office.sessions.session.people.helpers import pin_on
+from tests.screens.whole_sitting_helpers import cast
+from tests.support.browsing import ROOT
+from tests.support.days import day_ahead
+from tests.support.machine import needs
+from tests.support.places import places
+from tests.support.servers import wait_until
 
 LONGEST = 1800  # seconds
 # Alone, because beside other tests the installation and the sitting exceed CI's limit.

@@ -14,13 +14,13 @@ from email.utils import parsedate_to_datetime
 
 import psycopg
 
-from tests.clocks import Clock
 from tests.faults.reigns import follows
 from tests.faults.span import Deed, a_while
 from tests.faults.stage import Stage
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, by_command
-from tests.standby import Machine
+from tests.support.clocks import Clock
+from tests.support.standby import Machine
 
 type Told = Callable[[], float | None]
 

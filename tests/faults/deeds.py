@@ -10,7 +10,7 @@ from tests.faults.reigns import OF_TWO_MACHINES, follows
 from tests.faults.span import Deed, a_while
 from tests.faults.stage import Link, Stage
 from tests.faults.wires import Wire
-from tests.servers import Server
+from tests.support.servers import Server
 
 type Which = Callable[[Stage, Link], Wire]
 

@@ -19,7 +19,7 @@ from tests.faults.players import GONE, Chair, Delegate, Player
 from tests.faults.stage import COUNCIL, Stage
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.served import DOORS
-from tests.machine import require
+from tests.support.machine import require
 
 MEETING = 1
 VOTE_SECONDS = 600

@@ -6,7 +6,7 @@ import random
 from hub.meeting.sitting.standby import GoOnWithOneCopy
 from tests.faults.span import Deed, a_while
 from tests.faults.stage import Stage
-from tests.servers import START_SECONDS, wait_until
+from tests.support.servers import START_SECONDS, wait_until
 
 BOTH = """
     SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'sync'

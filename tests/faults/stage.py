@@ -17,9 +17,9 @@ from tests.faults.wires import Wire
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub
-from tests.machine import has
-from tests.servers import RedisServer
-from tests.standby import Machine, two_machines
+from tests.support.machine import has
+from tests.support.servers import RedisServer
+from tests.support.standby import Machine, two_machines
 
 HUBS = 3
 TRIES = 3

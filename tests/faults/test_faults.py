@@ -9,11 +9,11 @@ from statistics import median
 
 import pytest
 
-from tests.failures import expects_error
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.play import HEALED_SECONDS, Act, chosen, play
-from tests.machine import require
-from tests.pace import Pace
+from tests.support.failures import expects_error
+from tests.support.machine import require
+from tests.support.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

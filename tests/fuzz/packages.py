@@ -2,8 +2,8 @@
 
 import re
 
-from office.kit.tables.formats.signatures import ZIP
-from tests.office.kit.tables.formats.made import package, parts_of
+from office.kit.tabular.formats.signatures import ZIP
+from tests.office.kit.tabular.formats.made import package, parts_of
 
 _HEADING = re.compile(rb"\n=== ([\w/.-]+)\n")
 _UNREAD = re.compile(r"(?i)docProps|theme|settings|fontTable|effects|thumbnail|Content_Types|/$")

@@ -9,8 +9,8 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.served import Hub
 from tests.media.clips.tones import Recording
-from tests.office.record.recordings.recorded import HERE
-from tests.office.record.transcripts.reciting import spoken
+from tests.office.decisions.record.recordings.recorded import HERE
+from tests.office.decisions.record.transcripts.reciting import spoken
 
 SPEAKING = (
     (CLERK, HERE),

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.failures import expects_error
-from tests.machine import needs
-from tests.servers import Disk
+from tests.support.failures import expects_error
+from tests.support.machine import needs
+from tests.support.servers import Disk
 
 pytestmark = [
     pytest.mark.slow,

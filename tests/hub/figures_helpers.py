@@ -11,7 +11,7 @@ from hub.auth.service import Door
 from nghitruong.app.metrics import PREFIX
 from tests.hub.meeting.sentences import TECHNICIAN
 from tests.hub.served import Hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 TOKEN = "a-token-that-a-scraper-brings-with-it"
 EVERY_SECONDS = 0.1

@@ -20,7 +20,7 @@ from nghitruong.app import worker_process
 from office.kit.child_main import serve_calls
 from office.kit.processes import FunctionChild
 from tests.hub.measuring import measured
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 _forking = multiprocessing.get_context("forkserver")
 _forking.set_forkserver_preload(["tests.hub.warmed"])

@@ -17,10 +17,10 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.processor import MeetingProcessor
 from hub.record.folder import RecordLocation, verify_session
-from office.record.account import Part
-from office.record.account_builder import AccountBuilder
-from office.record.drafting.lines import Wording
-from office.record.drafting.minutes import draft
+from office.decisions.record.account import Part
+from office.decisions.record.account_builder import AccountBuilder
+from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.minutes import draft
 from tests.hub.verifiable.council import PRESENT, Council
 
 EARLY, LATE = PRESENT[:10], PRESENT[10:50]

@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 from tests.hub.served import Hub, Process
-from tests.places import Place
+from tests.support.places import Place
 
 
 class PlacedHub(Hub):

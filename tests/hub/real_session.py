@@ -24,7 +24,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
 from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub
-from tests.office.session.reading.office_files import real
+from tests.office.sessions.session.reading.office_files import real
 
 type Json = dict[str, Any]
 

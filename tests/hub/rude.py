@@ -8,7 +8,7 @@ from typing import Any, Self
 from websockets.frames import Frame, Opcode
 
 from tests.hub.served import Hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 KEY = "dGhlIHNhbXBsZSBub25jZQ=="
 HALL_SECONDS = PATIENCE

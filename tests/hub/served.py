@@ -30,11 +30,11 @@ from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.meeting import Meeting
 from nghitruong.app import portal_lease
 from nghitruong.demo.screen import SocketScreen
-from tests.compiled import sharing_statements
 from tests.hub.meeting.sentences import ADMIN, plan
-from tests.migrated import lay_out
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.compiled import sharing_statements
+from tests.support.migrated import lay_out
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 type Told = Command | Callable[[Meeting], Command]
 

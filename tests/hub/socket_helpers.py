@@ -10,7 +10,7 @@ from uvicorn.server import ServerState
 from hub.socket import LiveProtocol
 from nghitruong.app.server import OPTIONS
 from tests.hub.rude import knock
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 class Transport(asyncio.Transport):

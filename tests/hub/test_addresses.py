@@ -3,9 +3,9 @@
 import pytest
 
 from hub.addresses import Origins, _connected_adapters, lan_addresses
-from tests.pace import PATIENCE
-from tests.places import Place, lines, places
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.places import Place, lines, places
+from tests.support.servers import wait_until
 
 
 @pytest.mark.parametrize(

@@ -19,8 +19,8 @@ from hub.app.connection_limits import HEAD_SECONDS
 from hub.settings import Settings
 from nghitruong.app.server import OPTIONS, Server, do_nothing, listen_options, tls_options
 from tests.hub.listener_helpers import CLIENT, greeting
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 BODY = random.Random(0).randbytes(3_000_000)
 HEAD = b"POST / HTTP/1.1\r\nHost: hub\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"

@@ -20,10 +20,10 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_end import CloseVote
-from tests.failures import expects_error
 from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.meeting.voting import PRESENT_80
+from tests.support.failures import expects_error
 
 AT_HOME = DELEGATES[10:40]
 

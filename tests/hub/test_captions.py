@@ -16,10 +16,10 @@ from hub.meeting.people import Party
 from hub.meeting.state.meeting import Meeting
 from nghitruong.app.caption_child import Window, samples_in
 from nghitruong.app.captions import current_turn
-from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from office.ml_models import store
+from office.sessions.documents.tables import paper_items
+from office.text.ml_models import store
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.captions_helpers import CLOSE, SPEAKING, captioning
 from tests.hub.meeting.sentences import CHAIR
@@ -29,10 +29,10 @@ from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen
 from tests.nghitruong.edge.conftest import Halls, halls
 from tests.nghitruong.edge.edges import Edge, wall
-from tests.office.record.transcripts.conftest import model
-from tests.office.record.transcripts.reciting import SENTENCE, spoken
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.office.decisions.record.transcripts.conftest import model
+from tests.office.decisions.record.transcripts.reciting import SENTENCE, spoken
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 __all__ = ["halls", "model"]
 pytestmark = pytest.mark.timeout(180)

@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from hub.auth.certificates import authority_file
-from tests.clocks import Clock
 from tests.hub.served import START_SECONDS, Hub, a_hub
-from tests.machine import needs
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.clocks import Clock
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 pytestmark = [
     pytest.mark.slow,

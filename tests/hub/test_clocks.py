@@ -21,13 +21,13 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
-from tests.clocks import Clock, Sleeper
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub, Launch, Process, by_command
-from tests.machine import needs
 from tests.nghitruong.cli.running import running
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.clocks import Clock, Sleeper
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.slow, needs("libfaketime"), pytest.mark.no_cover]
 

@@ -25,17 +25,17 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_start import LEAST_SECONDS, PrepareVote
 from hub.settings import Settings
 from nghitruong.demo.screen import SocketScreen
-from office.documents.rules import Kind
 from office.kit.database.engine import open_office
-from tests.cluster import a_cluster
+from office.sessions.documents.rules import Kind
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold
 from tests.hub.served import Hub
-from tests.office.documents.papers import Papers
-from tests.pace import PATIENCE, Pace
-from tests.servers import Postgres, RedisServer, running
+from tests.office.sessions.documents.papers import Papers
+from tests.support.cluster import a_cluster
+from tests.support.pace import PATIENCE, Pace
+from tests.support.servers import Postgres, RedisServer, running
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -7,7 +7,7 @@ import pytest
 from hub.app.connection_check import PROOF_SECONDS, ConnectionCheck, Reachability
 from hub.media_frames import Unreachable
 from hub.settings import BadSettings, load
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 HOME, OTHER_HOME, HALL = "198.51.100.2", "2001:db8::7", "192.168.10.30"
 SERVER, PUBLIC = "192.168.10.2", "203.0.113.2"

@@ -16,15 +16,15 @@ from hub.conversation import MAX_COMMANDS_PER_SECOND
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from nghitruong.demo.screen import Refusal, SocketScreen
-from tests.cluster import a_cluster
 from tests.hub.disk_helpers import FILES, MEGABYTES, disk, pytestmark
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import Hub, a_hub
 from tests.hub.web.guests import Guest
-from tests.machine import require
-from tests.pace import PATIENCE, Pace
-from tests.servers import Disk, Postgres, running, wait_until
+from tests.support.cluster import a_cluster
+from tests.support.machine import require
+from tests.support.pace import PATIENCE, Pace
+from tests.support.servers import Disk, Postgres, running, wait_until
 
 __all__ = ["disk", "pytestmark"]
 

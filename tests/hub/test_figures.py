@@ -33,7 +33,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, TECHNICIAN
 from tests.hub.rude import Rude, never_reading, text
 from tests.hub.served import DOORS, Hub, a_hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 GUIDE = Path(__file__).parents[2] / "docs/operate/watching.md"
 

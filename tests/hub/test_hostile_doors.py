@@ -16,7 +16,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.rude import connected, knock, never_reading
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE, Pace
+from tests.support.pace import PATIENCE, Pace
 
 SHOWN_OUT_SECONDS = 1.0
 HEAD_SECONDS = 10.0

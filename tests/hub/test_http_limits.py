@@ -10,8 +10,8 @@ from starlette.responses import Response
 from uvicorn.server import ServerState
 
 from hub.app import connection_limits
-from tests.failures import expects_error
-from tests.pace import PATIENCE
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
 
 GET = b"GET / HTTP/1.1\r\nHost: h\r\n"
 POST = b"POST / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n"

@@ -23,7 +23,7 @@ from tests.hub.crowd import all_see, council, open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS, Hub, a_hub
-from tests.pace import PATIENCE, Pace
+from tests.support.pace import PATIENCE, Pace
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

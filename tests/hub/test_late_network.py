@@ -12,9 +12,9 @@ import pytest
 from hub.auth.certificates import authority_file
 from tests.hub.placed import PlacedHub
 from tests.hub.served import START_SECONDS
-from tests.pace import PATIENCE
-from tests.places import Place, places, tool
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.places import Place, places, tool
+from tests.support.servers import wait_until
 
 FIRST, SECOND, MODERN = "10.77.0.2", "10.78.0.2", "fd77::2"
 TABLETS = "10.77.0.9", "10.78.0.9", "fd77::9"

@@ -14,7 +14,7 @@ from hub.app.listener import Listener, peek_server_name
 from hub.settings import Settings
 from hub.socket import HIGH_WATER, KERNEL_BUFFER
 from tests.hub.listener_helpers import CLIENT, greeting
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ from nghitruong.demo.screen import Refusal
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, people
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @pytest.fixture

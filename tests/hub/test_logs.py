@@ -18,11 +18,11 @@ from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from nghitruong.demo.screen import Refusal
-from tests.failures import expects_error
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, SECRETARY
 from tests.hub.rude import Rude, text
 from tests.hub.served import DOORS, Hub
-from tests.machine import needs
+from tests.support.failures import expects_error
+from tests.support.machine import needs
 
 CHOICE = "against"
 PIN, WORDS, SECRET_ID = "739154", "Kính gửi chủ tọa, tôi xin nói", "fade" * 8

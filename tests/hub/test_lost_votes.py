@@ -26,15 +26,15 @@ from hub.record.backups import list_backups
 from hub.record.folder import boxes_of
 from hub.record.replay import VerificationError
 from hub.record.restore import install_record, stage
-from office.admin.health.installation import Installation
-from office.admin.health.runner import run_checks
-from office.record.archive import verify
-from office.record.archive.record import record_in, write_record
-from tests.failures import expects_error
+from office.administration.admin.health.installation import Installation
+from office.administration.admin.health.runner import run_checks
+from office.decisions.record.archive import verify
+from office.decisions.record.archive.record import record_in, write_record
 from tests.hub.lost_votes_helpers import EARLY, LATE, Sitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.verifiable.council import PRESENT
 from tests.nghitruong.cli.typed import asked, done
+from tests.support.failures import expects_error
 
 LOSS = expects_error("the journal lost events")
 RATED = (SheetLine(name="Lê Văn An", posts="Chủ tịch UBND"),)

@@ -38,8 +38,8 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 HELD = 6
 NOW = HELD + 1  # the number of the session that is under way

@@ -16,7 +16,7 @@ from hub.screens import Screen
 from tests.hub.everything_helpers import Glass
 from tests.hub.joining_helpers import OUTDATED
 from tests.hub.meeting.voting import PRESENT_80, Voting
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @pytest.mark.parametrize(("busy_for", "asked_times"), [(0, 1), (3, 4), (10**6, fanout.MAX_YIELDS)])

@@ -14,11 +14,11 @@ from hub.auth.service import Door
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
-from tests.failures import expects_error
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
+from tests.support.failures import expects_error
 
 pytestmark = pytest.mark.slow
 

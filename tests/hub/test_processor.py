@@ -18,9 +18,9 @@ from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
-from tests.failures import expects_error
 from tests.hub.meeting.sentences import ADMIN, CHAIR, plan
 from tests.hub.processor_helpers import asks, engine, kept
+from tests.support.failures import expects_error
 
 __all__ = ["engine"]
 

@@ -20,7 +20,7 @@ from tests.hub.real_session_helpers import (
 )
 from tests.hub.served import Hub, a_hub
 from tests.nghitruong.cli.typed import asked, done, typed
-from tests.office.session.reading.office_files import real
+from tests.office.sessions.session.reading.office_files import real
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

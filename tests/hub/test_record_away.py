@@ -14,14 +14,14 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.votes.ballots import CastBallot
 from nghitruong.app.server import END_SECONDS
 from nghitruong.demo.screen import Refusal, SocketScreen
-from tests.cluster import a_cluster
-from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub
-from tests.pace import PATIENCE, Pace
-from tests.servers import Postgres, running, wait_until
+from tests.support.cluster import a_cluster
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE, Pace
+from tests.support.servers import Postgres, running, wait_until
 
 pytestmark = [
     pytest.mark.slow,

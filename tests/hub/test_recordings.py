@@ -17,8 +17,8 @@ from media.clips.workspace import LOCK, Workspace
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
-from tests.office.record.recordings.recorded import held
-from tests.servers import wait_until
+from tests.office.decisions.record.recordings.recorded import held
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 

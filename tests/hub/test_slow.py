@@ -17,7 +17,7 @@ from tests.hub.crowd import all_see, screens
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.rude import never_reading
 from tests.hub.served import DOORS, Hub, a_hub
-from tests.pace import Pace
+from tests.support.pace import Pace
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 

@@ -16,9 +16,9 @@ from websockets.frames import Opcode
 from hub.auth.certificates import authority_file
 from tests.hub.rude import frame, knock
 from tests.hub.served import DOORS, Hub, Process, a_hub
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 

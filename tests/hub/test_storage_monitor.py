@@ -8,7 +8,7 @@ import pytest
 
 from db.faults import StorageFault
 from hub.storage_monitor import StorageMonitor
-from tests.failures import expects_error
+from tests.support.failures import expects_error
 
 
 class Disk:

@@ -9,8 +9,8 @@ from hub.settings import Settings
 from nghitruong.app.store_health import StoreHealth
 from tests.hub.served import closed_port
 from tests.nghitruong.cli.office_backup_helpers import work
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 pytestmark = pytest.mark.slow
 

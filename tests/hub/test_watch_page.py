@@ -14,15 +14,15 @@ from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
-from tests.browsing import ROOT, grave, looks, pictured
-from tests.failures import expects_error
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.served import Hub
 from tests.hub.web.in_browser_helpers import SMALL
 from tests.nghitruong.cli.damage_helpers import enlarge, overwrite
 from tests.nghitruong.cli.typed import typed
-from tests.pace import PATIENCE
+from tests.support.browsing import ROOT, grave, looks, pictured
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 

@@ -20,7 +20,7 @@ from hub.metrics import SECONDS, Histogram, outcome_label
 from nghitruong.app.application import Application
 from nghitruong.app.monitor import MAX_SAMPLES, Report, Sample
 from tests.hub.meeting.sentences import plan
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @pytest.fixture

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from hub.meeting.sitting.session import OpenSitting
-from tests.cluster import a_cluster
 from tests.hub.figures_helpers import TOKEN, of, one, scraped, series, until
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub
-from tests.servers import Postgres, RedisServer
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, RedisServer
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

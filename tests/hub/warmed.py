@@ -16,16 +16,15 @@ import nghitruong.app.routes
 import nghitruong.cli.demo
 import nghitruong.cli.serve
 import office.kit.jobs.worker
-import office.official.pdf.paper
-import office.session.reading.template  # noqa: F401
+import office.sessions.session.reading.template  # noqa: F401
 from hub.catalogue import LANGUAGES, catalogue
 from nghitruong.demo.office import install_demo_hooks
 from office.kit.fonts import supported_characters
 from office.kit.registry import job_kinds
 from office.routes import office_routes, page_table
-from tests.compiled import shared_templates
 from tests.hub import forked, measuring  # noqa: F401
-from tests.migrated import migrated_files, replay_migrations
+from tests.support.compiled import shared_templates
+from tests.support.migrated import migrated_files, replay_migrations
 
 for family in ("sans", "serif"):
     supported_characters(family)

@@ -8,8 +8,8 @@ from office.kit.jobs.queue import schedule
 from office.kit.registry import job_kinds
 from tests.journeys.user import User
 from tests.office.conftest import backoffice
-from tests.office.documents.conftest import papers
 from tests.office.secretariat import secretariat
+from tests.office.sessions.documents.conftest import papers
 from tests.portal.conftest import public, street
 
 __all__ = ["backoffice", "papers", "public", "street"]

@@ -7,13 +7,13 @@ import pytest
 from hub.auth import accounts
 from hub.auth.service import Door
 from hub.meeting.people import Role
-from office.guests.tables import guests
+from office.council.maps.tables import outlines
+from office.council.places.tables import communes
 from office.kit.rights.tables import post, unit
-from office.maps.tables import outlines
-from office.places.tables import communes
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN, SON
+from tests.office.council.maps.province import add_communes, collection, square
 from tests.office.kit.register.stock import stock
-from tests.office.maps.province import add_communes, collection, square
 
 
 @pytest.mark.slow

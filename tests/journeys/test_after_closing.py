@@ -14,15 +14,15 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from office.kit.changes import change
 from office.kit.council.store import save
-from office.outgoing.tables import deliveries, outgoing
-from office.publishing.sessions.public import session
+from office.papers.outgoing.tables import deliveries, outgoing
+from office.public.publishing.sessions.public import session
 from tests.chair_console.page import settled
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.office.documents.papers import papers_in
-from tests.office.publishing.council import portal_on, soon
-from tests.office.record.resolutions import council
-from tests.office.registers.desk import pdf_of
+from tests.office.decisions.record.resolutions import council
+from tests.office.papers.registers.desk import pdf_of
+from tests.office.public.publishing.council import portal_on, soon
 from tests.office.secretariat import ONE, read_pdf
+from tests.office.sessions.documents.papers import papers_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 COMMUNE = "Hội đồng nhân dân xã Tân Phú"

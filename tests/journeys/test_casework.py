@@ -7,25 +7,25 @@ import pytest
 
 from hub.auth.service import Door
 from nghitruong.demo.office.feedback_pictures import picture
-from office.feedback.tables import cases, photos
-from office.ledger.sync import follow
-from office.ledger.thread import threads
-from office.letters.tables import letters, writers
-from office.petitions.tables import petitions
-from office.supervision.visits.tables import entries
-from office.tasks.tables import tasks
+from office.casework.feedback.tables import cases, photos
+from office.casework.letters.tables import letters, writers
+from office.casework.petitions.tables import petitions
+from office.casework.tasks.tables import tasks
+from office.oversight.ledger.sync import follow
+from office.oversight.ledger.thread import threads
+from office.oversight.supervision.visits.tables import entries
 from tests.hub.auth.hall import SON
-from tests.office.centre.wall.helpers import report_urgent
+from tests.office.casework.letters.counter import WRITER
+from tests.office.casework.petitions.likeness.said import raised
+from tests.office.casework.petitions.meetings import planning
+from tests.office.casework.petitions.sending.desk import Desk
 from tests.office.kit.files.sending import PDF
-from tests.office.ledger import hall
-from tests.office.letters.counter import WRITER
-from tests.office.petitions.likeness.said import raised
-from tests.office.petitions.meetings import planning
-from tests.office.petitions.sending.desk import Desk
-from tests.office.supervision.visits import travelling
-from tests.pace import PATIENCE
+from tests.office.oversight.centre.wall.helpers import report_urgent
+from tests.office.oversight.ledger import hall
+from tests.office.oversight.supervision.visits import travelling
 from tests.portal.phone.land import settled
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 @pytest.mark.slow

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.browsing import faults_on, pictured
 from tests.portal.drafts.conftest import it
+from tests.support.browsing import faults_on, pictured
 
 __all__ = ["it"]
 PHONE = {"width": 390, "height": 844}

@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.browsing import faults_on, pictured
+from tests.office.casework.petitions.likeness.said import raised
 from tests.office.kit.notices.helpers import ADDRESS
-from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import publish
 from tests.portal.subscribe.conftest import own_link, readers
+from tests.support.browsing import faults_on, pictured
 
 __all__ = ["readers"]
 ARTEFACTS = Path(__file__).parents[2] / "artefacts/following"

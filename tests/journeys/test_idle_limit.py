@@ -9,7 +9,7 @@ from playwright.async_api import expect
 from hub.auth import sessions
 from tests.hub.auth.hall import CLERK
 from tests.journeys.shared_pc_helpers import new_tab, sign_in
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 PLAY = """async (bytes) => {

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from office.outgoing.series import MINUTES
-from office.outgoing.tables import deliveries, outgoing
-from tests.office.outgoing.papers import CHAIR, on, submitted
-from tests.office.registers.desk import OUT, pdf_of
+from office.papers.outgoing.series import MINUTES
+from office.papers.outgoing.tables import deliveries, outgoing
+from tests.office.papers.outgoing.papers import CHAIR, on, submitted
+from tests.office.papers.registers.desk import OUT, pdf_of
 
 
 async def choose(user, backoffice, label, *files):

@@ -6,9 +6,9 @@ from hub.web.access import ANYBODY
 from office.kit.rendering import render, templates
 from office.kit.slice import Page
 from office.routes import build_routes
-from tests.browsing import faults_on, pictured
 from tests.journeys.safe_forms_helpers import PATH, PICTURES
 from tests.office.secretariat import ONE
+from tests.support.browsing import faults_on, pictured
 
 pytestmark = pytest.mark.slow
 TOLD = "có người vừa sửa"

@@ -6,11 +6,11 @@ import pytest
 from playwright.async_api import expect
 
 from hub.auth.service import Door
-from office.news.tables import drafts
-from tests.browsing import faults_on, pictured
+from office.public.news.tables import drafts
 from tests.hub.auth.hall import CLERK
-from tests.office.news.editing import WORD, camera_photo, colleague, edit, press, write
-from tests.pace import PATIENCE_MS
+from tests.office.public.news.editing import WORD, camera_photo, colleague, edit, press, write
+from tests.support.browsing import faults_on, pictured
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.asyncio(loop_scope="session"), pytest.mark.slow]
 PHONE = {"width": 390, "height": 844}

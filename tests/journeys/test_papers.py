@@ -5,16 +5,16 @@ from datetime import date
 
 import pytest
 
-from office.exchange.tables import inbox
-from office.incoming.tables import incoming
-from office.outgoing.tables import deliveries, outgoing
-from office.signing.verification import check_pdf
-from tests.office.exchange.councils import rounds, two_councils
-from tests.office.registers.desk import IN, OUT, arrive, enter, issue
+from office.papers.exchange.tables import inbox
+from office.papers.incoming.tables import incoming
+from office.papers.outgoing.tables import deliveries, outgoing
+from office.papers.signing.verification import check_pdf
+from tests.office.papers.exchange.councils import rounds, two_councils
+from tests.office.papers.registers.desk import IN, OUT, arrive, enter, issue
+from tests.office.papers.signing.authority import PASSWORD
+from tests.office.papers.signing.bureau import CHAIR
+from tests.office.papers.signing.conftest import authority, bureau, running_authority
 from tests.office.secretariat import read_pdf
-from tests.office.signing.authority import PASSWORD
-from tests.office.signing.bureau import CHAIR
-from tests.office.signing.conftest import authority, bureau, running_authority
 
 __all__ = ["authority", "bureau", "running_authority"]
 

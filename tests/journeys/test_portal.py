@@ -4,17 +4,17 @@ import csv
 
 import pytest
 
-from office.feedback import answers, dispatch
-from office.feedback.rules import Mark
-from office.feedback.tables import cases, photos
-from office.ledger.sync import follow
-from office.ledger.tables import promises
+from office.casework.feedback import answers, dispatch
+from office.casework.feedback.rules import Mark
+from office.casework.feedback.tables import cases, photos
+from office.oversight.ledger.sync import follow
+from office.oversight.ledger.tables import promises
 from portal.broadcast.storage import Listing, Shelf
-from tests.office.feedback.street import SCHOOL
-from tests.office.ledger import hall
-from tests.office.maps.province import archive, upload
-from tests.office.publishing.published import ASKED, published
-from tests.office.record.archive.sessions import RESOLUTION
+from tests.office.casework.feedback.street import SCHOOL
+from tests.office.council.maps.province import archive, upload
+from tests.office.decisions.record.archive.sessions import RESOLUTION
+from tests.office.oversight.ledger import hall
+from tests.office.public.publishing.published import ASKED, published
 from tests.portal.live.conftest import chamber
 from tests.portal.outcomes import publish
 from tests.portal.phone.land import from_camera, rows, settled

@@ -18,11 +18,11 @@ from office.kit.rendering import render, templates
 from office.kit.rights.tables import post, unit
 from office.kit.slice import Page
 from office.routes import build_routes
-from tests.browsing import faults_on, pictured
 from tests.hub.web.guests import forms_of
 from tests.journeys.safe_forms_helpers import PATH, PICTURES
-from tests.office.delegation.conftest import house
+from tests.office.administration.delegation.conftest import house
 from tests.portal.drafts.conftest import it
+from tests.support.browsing import faults_on, pictured
 
 __all__ = ["house", "it"]
 COLLEAGUE = ActingUser("colleague", "127.0.0.1")

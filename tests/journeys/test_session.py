@@ -3,22 +3,22 @@
 import pytest
 
 from hub.auth.service import Door
-from office.documents.rules import Kind
-from office.documents.tables import documents
-from office.opinions.tables import answers
-from office.record.account import Part
-from office.record.loader import account_in
-from office.record.resolutions.sync import follow
-from tests.days import day_ahead
-from tests.office.documents.dossiers.sittings import on_tablet
-from tests.office.documents.intake.conftest import intake
-from tests.office.documents.intake.files import FEES, INTAKE, pdf
-from tests.office.members.council import council
-from tests.office.record.minutes.desk import MINUTES, MORNING, secretary_of
-from tests.office.record.resolutions import council as resolutions
-from tests.office.record.resolutions.conftest import voted
+from office.decisions.opinions.tables import answers
+from office.decisions.record.account import Part
+from office.decisions.record.loader import account_in
+from office.decisions.record.resolutions.sync import follow
+from office.sessions.documents.rules import Kind
+from office.sessions.documents.tables import documents
+from tests.office.decisions.record.minutes.desk import MINUTES, MORNING, secretary_of
+from tests.office.decisions.record.resolutions import council as resolutions
+from tests.office.decisions.record.resolutions.conftest import voted
 from tests.office.secretariat import ONE
-from tests.office.session.importing.lists import LIST, PROGRAMME
+from tests.office.sessions.documents.dossiers.sittings import on_tablet
+from tests.office.sessions.documents.intake.conftest import intake
+from tests.office.sessions.documents.intake.files import FEES, INTAKE, pdf
+from tests.office.sessions.members.council import council
+from tests.office.sessions.session.importing.lists import LIST, PROGRAMME
+from tests.support.days import day_ahead
 
 __all__ = ["intake", "voted"]
 

@@ -7,14 +7,14 @@ from playwright.async_api import expect
 
 from hub.auth.service import Door
 from hub.meeting.people import Role
-from office.petitions.tables import petitions
-from tests.browsing import faults_on, pictured
+from office.casework.petitions.tables import petitions
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
 from tests.journeys.shared_pc_helpers import IN_STORAGE, SECRET, new_tab, sign_in
 from tests.journeys.user import User
-from tests.office.opinions.decisions.bodies import Bodies, own, said
-from tests.office.petitions.meetings.planning import TYPING, add_communes, plan
-from tests.pace import PATIENCE_MS
+from tests.office.casework.petitions.meetings.planning import TYPING, add_communes, plan
+from tests.office.decisions.opinions.decisions.bodies import Bodies, own, said
+from tests.support.browsing import faults_on, pictured
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 PICTURES = Path(__file__).resolve().parents[2] / "artefacts/shared-pc"

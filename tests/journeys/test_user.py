@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.failures import expects_error
+from tests.support.failures import expects_error
 
 PAGE = """<link rel="stylesheet" href="/static/office/missing.css">
 <script src="/cut-off.js"></script><script nonce="n">broken()</script><p style="color: red">"""

@@ -5,7 +5,7 @@ import re
 from playwright.async_api import BrowserContext, Locator, Page, Request, Response, expect
 
 from tests.hub.web.guests import Guest
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 ASSETS = ("script", "stylesheet", "font")
 RAISE_FAULTS = """addEventListener("securitypolicyviolation", (event) => {

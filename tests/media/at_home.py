@@ -4,10 +4,10 @@ from pathlib import Path
 
 from playwright.async_api import Locator, Page
 
-from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED
-from tests.layout import layout_faults
-from tests.menus import choose
+from tests.support.browsing import grave, pictured
+from tests.support.layout import layout_faults
+from tests.support.menus import choose
 
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/home"
 LAPTOP = (1366, 768)

@@ -30,7 +30,7 @@ from media.engines.janus.servers import JanusServers
 from media.forwarding.policy import RENEW_SECONDS, Policy
 from media.forwarding.producer import Producer
 from tests.media.servers import Server
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 RATE, SAMPLES = 48_000, 960
 MEETING, HALL = "kh31", "hall"

@@ -12,7 +12,7 @@ from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import packet
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 TRACKS = {"0": Track.VOICE, "1": Track.FULL}
 SOUND = b"\x78" + b"sound" * 12  # 20 ms of one channel

@@ -11,11 +11,11 @@ from typing import Any
 from playwright.async_api import Browser, Page, async_playwright
 
 from hub.auth.service import Door
-from tests.browsing import CHROMIUM, ORDINARY
-from tests.machine import require
 from tests.media.sound_card import VOICE, SoundCard, sound_card
 from tests.media.through_hub import Hall
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import CHROMIUM, ORDINARY
+from tests.support.machine import require
+from tests.support.pace import PATIENCE_MS
 
 CAMERA = "--use-fake-device-for-media-stream=fps=5"
 

@@ -11,9 +11,9 @@ from pathlib import Path
 from playwright.async_api import Page
 
 from tests.hub.served import Process, by_command
-from tests.machine import require
-from tests.pace import PATIENCE_MS
-from tests.places import TOOLS_SECONDS, at, lines, tool
+from tests.support.machine import require
+from tests.support.pace import PATIENCE_MS
+from tests.support.places import TOOLS_SECONDS, at, lines, tool
 
 
 class Network:

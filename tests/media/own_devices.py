@@ -11,7 +11,7 @@ from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.faults.play import until
 from tests.media.machines import Machine, allow_devices
 from tests.media.through_hub import Hall, HybridScreen
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 HEADSET, EARPHONES = "Headset-Jabra-Evolve2-40-Stereo", "Earphones"
 LEVEL = "document.querySelector('meter')?.value > 5"

@@ -10,8 +10,8 @@ from playwright.async_api import Browser, Page
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.engines.interface import Engine, PublishRequest, SlotSpec, SubscribeRequest
-from tests.browsing import WHOLE, started
 from tests.media.devices import HALL, MEETING, Device
+from tests.support.browsing import WHOLE, started
 
 ORIGIN = (
     "https://thiet-bi.test/"  # answered by the test itself; browsers hand out no camera without

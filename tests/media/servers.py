@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from hub.addresses import lan_addresses
 from media.engines.janus.process import UNIX, JanusProcess
-from tests.machine import require
+from tests.support.machine import require
 
 ELSEWHERE = "198.51.100.1"  # nothing is sent there
 PORTS = (21_000, 25_999)

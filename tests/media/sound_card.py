@@ -11,9 +11,9 @@ from pathlib import Path
 from socket import AF_UNIX, socket
 
 from tests.faults.play import until
-from tests.machine import require
-from tests.pace import PATIENCE
-from tests.places import tool
+from tests.support.machine import require
+from tests.support.pace import PATIENCE
+from tests.support.places import tool
 
 MICROPHONE, LOUDSPEAKER = "Microphone", "Loudspeaker"
 VOICE = "voice.wav"

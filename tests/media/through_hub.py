@@ -22,8 +22,8 @@ from nghitruong.demo.afar.screen import MediaRejected, MediaScreen
 from tests.hub.forked import ForkedHub
 from tests.hub.served import DOORS, Hub, Told
 from tests.media.devices import Device, until
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 __all__ = ["MediaRejected"]
 KEPT = {

@@ -8,13 +8,13 @@ from typing import Any
 from playwright.async_api import Page
 
 from hub.auth.service import Door
-from tests.browsing import CHROMIUM
 from tests.deploy.autoplay_helpers import autoplay
 from tests.faults.play import until
-from tests.machine import require
 from tests.media.machines import Machine, glance
 from tests.media.through_hub import Hall
-from tests.pace import PATIENCE
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import require
+from tests.support.pace import PATIENCE
 
 APPEARS = """new Promise((done) => {
   const look = () => document.querySelector(%s) ? done() : setTimeout(look, 50);

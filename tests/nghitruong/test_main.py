@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from tests.hub.forked import run_command
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 COMMANDS = ("demo", "serve", "import", "verify", "export", "backup", "restore")
 

@@ -30,7 +30,7 @@ from hub.storage_monitor import StorageMonitor
 from nghitruong.app import live
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, DELEGATES, START, plan
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 SECONDS = 30
 FORMS = {

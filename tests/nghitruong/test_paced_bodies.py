@@ -10,7 +10,7 @@ from hub.app.address_monitor import AddressMonitor
 from hub.settings import Settings
 from nghitruong.app.server import OPTIONS, Server, bind_sockets, tls_options
 from tests.hub.listener_helpers import CLIENT
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 CONTENT = Random(0).randbytes(40_000_001)
 

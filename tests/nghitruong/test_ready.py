@@ -8,7 +8,7 @@ from hub.meeting.votes.vote_start import OpenVote
 from nghitruong.app import application
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 def test_a_vote_that_was_left_open_is_already_interrupted(tmp_path, monkeypatch):

@@ -61,7 +61,7 @@ def test_an_idle_process_has_loaded_no_heavy_library(script):
 
 @pytest.mark.no_cover
 def test_typesetting_text_loads_no_decoder_for_photos():
-    script = "import sys, office.official.pdf.paper, office.official.word.writer"
+    script = "import sys, office.text.official.pdf.paper, office.text.official.word.writer"
     command = (sys.executable, "-c", f"{script}; print(*sys.modules)")
     loaded = subprocess.check_output(command, cwd=ROOT, text=True).split()
     assert "fpdf" in loaded

@@ -9,7 +9,7 @@ import pytest
 
 from hub.vote_signal import FILE_NAME, MAX_WAIT_SECONDS, should_wait_for_vote
 from nghitruong.app.vote_priority import PAGES_AT_ONCE, VotePriority
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 def test_full_collections_wait_until_the_last_vote_is_over(tmp_path):

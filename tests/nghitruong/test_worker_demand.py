@@ -16,8 +16,8 @@ from nghitruong.app import worker_demand, worker_process
 from office.kit.database.engine import open_office
 from office.kit.jobs import JobKind, queue
 from office.kit.jobs.worker import Worker
-from tests.migrated import lay_out
-from tests.pace import PATIENCE
+from tests.support.migrated import lay_out
+from tests.support.pace import PATIENCE
 
 WATCH = JobKind("watch", lambda _: None, every=timedelta(seconds=10))
 REMIND = JobKind("remind", lambda _: None, every=timedelta(minutes=15))

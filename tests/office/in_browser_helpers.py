@@ -15,14 +15,14 @@ from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from office.session.reading import read_session
-from office.session.reading.commands import plan_of
-from tests.browsing import faults, pictured_now
+from office.sessions.session.reading import read_session
+from office.sessions.session.reading.commands import plan_of
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
 from tests.hub.web.in_browser_helpers import SIDEWAYS, SIZES, SMALL
 from tests.office.secretariat import Secretariat
-from tests.office.session.importing.views_helpers import session_file
-from tests.pace import PATIENCE_MS
+from tests.office.sessions.session.importing.views_helpers import session_file
+from tests.support.browsing import faults, pictured_now
+from tests.support.pace import PATIENCE_MS
 
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("phone", "dark", "en")]

@@ -12,10 +12,10 @@ from hub.auth import sessions
 from hub.auth.service import Door
 from nghitruong.app.asgi import ASGIApplication
 from office.kit.registry import pages
-from tests.compiled import sharing_statements
 from tests.hub.served import at
 from tests.releases.duties import tick_duties
 from tests.releases.opening_helpers import NOW
+from tests.support.compiled import sharing_statements
 
 FORMS_AND_FILES = re.compile(
     r"/(new|edit|import|export|settings|wording|progress|preview|print|template"

@@ -20,13 +20,13 @@ from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
 from office.kit.database.engine import open_office
-from tests.compiled import sharing_statements
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, Told
 from tests.hub.web.guests import Guest, forms_of, where
-from tests.machine import require
-from tests.migrated import lay_out
 from tests.office.forms import filled
+from tests.support.compiled import sharing_statements
+from tests.support.machine import require
+from tests.support.migrated import lay_out
 
 ONE = "/office/sessions/1"
 

@@ -10,8 +10,7 @@ import pytest
 
 from hub.auth.service import Door
 from hub.meeting.state.meeting import Seat, SeatPlan
-from office.session.seats.rules import plan_file
-from tests.cluster import a_cluster
+from office.sessions.session.seats.rules import plan_file
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.served import Hub
@@ -20,8 +19,9 @@ from tests.office.forms import filled
 from tests.office.kit.register.files_helpers import MESSY, hand_in
 from tests.office.kit.register.stock import listed
 from tests.office.secretariat import ONE, Secretariat, Visitor
-from tests.office.session.importing.views_helpers import handed_in, session_file
-from tests.servers import Postgres, RedisServer
+from tests.office.sessions.session.importing.views_helpers import handed_in, session_file
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, RedisServer
 
 SEATS = f"{ONE}/seats"
 SMALL = SeatPlan(width=9, height=9, seats=(Seat(id="Z9", label="Z9", x=1, y=1),))

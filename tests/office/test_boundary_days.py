@@ -5,40 +5,40 @@ from datetime import date, datetime, time, timedelta
 import pytest
 from sqlalchemy import create_engine, select
 
-from office.centre.figures import category_conditions
-from office.centre.rules import Work
-from office.centre.steps import step_of
-from office.centre.work_kinds import shape_of
-from office.deadlines.calculator import Deadlines
-from office.deadlines.reminder_days import step_due
-from office.feedback import store as feedback
-from office.feedback.screening.conditions import marks
-from office.incoming.forms import ArrivalForm
+from office.casework.feedback import store as feedback
+from office.casework.feedback.screening.conditions import marks
+from office.casework.letters.lists import flag_condition
+from office.casework.letters.rules import suggest_next_action
+from office.casework.letters.tables import Letter
+from office.casework.petitions import links as petitions
+from office.casework.petitions.evaluation.forms import EvaluationForm
+from office.casework.petitions.evaluation.queue import reasons
+from office.casework.petitions.meetings import rules as meetings
+from office.casework.petitions.meetings.forms import CounterForm
+from office.casework.tasks import links as tasks
+from office.casework.tasks.detail.forms import RedatingForm
+from office.casework.tasks.detail.rules import may_redate
+from office.casework.tasks.giving.forms import InstructionForm
+from office.casework.tasks.kpi.rules import in_time
+from office.casework.tasks.kpi.views import EntryForm
+from office.casework.tasks.rules import Status
+from office.casework.tasks.views.lists import has_status
+from office.council.deadlines.calculator import Deadlines
+from office.council.deadlines.reminder_days import step_due
+from office.decisions.record.life import rules as life
 from office.kit.database.migrate import load_metadata
 from office.kit.forms.fields import DateField, Invalid
 from office.kit.forms.form import Form
 from office.kit.notices.rules import mail_time
 from office.kit.rights.actors import post_in_force
-from office.letters.lists import flag_condition
-from office.letters.rules import suggest_next_action
-from office.letters.tables import Letter
-from office.members.rules import reminder_due
-from office.petitions import links as petitions
-from office.petitions.evaluation.forms import EvaluationForm
-from office.petitions.evaluation.queue import reasons
-from office.petitions.meetings import rules as meetings
-from office.petitions.meetings.forms import CounterForm
-from office.record.life import rules as life
-from office.supervision.visits import rules as visits
-from office.tasks import links as tasks
-from office.tasks.detail.forms import RedatingForm
-from office.tasks.detail.rules import may_redate
-from office.tasks.giving.forms import InstructionForm
-from office.tasks.kpi.rules import in_time
-from office.tasks.kpi.views import EntryForm
-from office.tasks.rules import Status
-from office.tasks.views.lists import has_status
-from tests.office.tasks.workshop import task_with
+from office.oversight.centre.figures import category_conditions
+from office.oversight.centre.rules import Work
+from office.oversight.centre.steps import step_of
+from office.oversight.centre.work_kinds import shape_of
+from office.oversight.supervision.visits import rules as visits
+from office.papers.incoming.forms import ArrivalForm
+from office.sessions.members.rules import reminder_due
+from tests.office.casework.tasks.workshop import task_with
 
 DUE, DAY = date(2027, 3, 10), timedelta(days=1)
 DAYS = [DUE - DAY, DUE, DUE + DAY]

@@ -18,19 +18,19 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Item
-from office.documents import closed_notes
-from office.documents.access import Reader, readable, select_versions
-from office.documents.tables import closed_items, documents
-from office.publishing.sessions.jobs import PREPARE
-from office.record.account import Part
-from office.record.archive.documents import issued_versions
-from office.record.loader import account_in
-from office.record.resolutions.tables import resolutions
+from office.decisions.record.account import Part
+from office.decisions.record.archive.documents import issued_versions
+from office.decisions.record.loader import account_in
+from office.decisions.record.resolutions.tables import resolutions
+from office.public.publishing.sessions.jobs import PREPARE
+from office.sessions.documents import closed_notes
+from office.sessions.documents.access import Reader, readable, select_versions
+from office.sessions.documents.tables import closed_items, documents
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
-from tests.office.documents.dossiers.sittings import work_off
-from tests.office.documents.papers import papers_in
-from tests.office.publishing.council import PAGE, PREVIEW, portal_on, soon
-from tests.office.record.resolutions.council import voted
+from tests.office.decisions.record.resolutions.council import voted
+from tests.office.public.publishing.council import PAGE, PREVIEW, portal_on, soon
+from tests.office.sessions.documents.dossiers.sittings import work_off
+from tests.office.sessions.documents.papers import papers_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -9,7 +9,7 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.office.conftest import ROOT
 from tests.office.forms import filled
 from tests.office.secretariat import ONE, Secretariat, Visitor
-from tests.office.session.importing.views_helpers import IMPORT, session_file
+from tests.office.sessions.session.importing.views_helpers import IMPORT, session_file
 
 DETAILS, CHANGE = f"{ONE}/details", f"{ONE}/settings/change"
 

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from office.ledger.sync import follow
+from office.oversight.ledger.sync import follow
 from tests.nghitruong.cli.typed import asked, done
-from tests.office.ledger import hall
-from tests.office.ledger.helpers import done_for
-from tests.office.tasks.workshop import Workshop
+from tests.office.casework.tasks.workshop import Workshop
+from tests.office.oversight.ledger import hall
+from tests.office.oversight.ledger.helpers import done_for
 
 
 @pytest.mark.slow

@@ -6,19 +6,19 @@ import pytest
 from lxml.html import fromstring
 
 from hub.auth.service import Door
-from office.exchange.organs.slice import ORGANS
-from office.feedback.old_cases.importer import IMPORTER as CASES
-from office.guests.slice import GUESTS
-from office.incoming.book import IMPORTER as INCOMING
-from office.maps.villages.slice import VILLAGES
-from office.petitions.fields.slice import FIELDS
-from office.petitions.importing.importer import IMPORTER as PETITIONS
-from office.petitions.tables import petitions
-from office.places.slice import COMMUNES
-from office.units.slice import UNITS
+from office.casework.feedback.old_cases.importer import IMPORTER as CASES
+from office.casework.petitions.fields.slice import FIELDS
+from office.casework.petitions.importing.importer import IMPORTER as PETITIONS
+from office.casework.petitions.tables import petitions
+from office.council.maps.villages.slice import VILLAGES
+from office.council.places.slice import COMMUNES
+from office.council.units.slice import UNITS
+from office.papers.exchange.organs.slice import ORGANS
+from office.papers.incoming.book import IMPORTER as INCOMING
+from office.sessions.guests.slice import GUESTS
 from tests.hub.auth.hall import ADMIN
-from tests.office.session.reading import typed
-from tests.office.tasks.workshop import Workshop
+from tests.office.casework.tasks.workshop import Workshop
+from tests.office.sessions.session.reading import typed
 
 
 def hand_in(clerk, importer, *lines):

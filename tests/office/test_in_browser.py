@@ -7,14 +7,14 @@ from hub.auth.audit import AuditAction
 from hub.meeting.kinds import SeriesKind
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries
-from tests.browsing import looks
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CLERK
 from tests.office.in_browser_helpers import LOOKS, context, counting, look_at, signed_in
 from tests.office.secretariat import ONE, Secretariat
-from tests.office.session.importing.views_helpers import session_file
-from tests.office.session.paper.sheet_counts_helpers import current, enters, rated
-from tests.office.session.questioning.helpers import answered
+from tests.office.sessions.session.importing.views_helpers import session_file
+from tests.office.sessions.session.paper.sheet_counts_helpers import current, enters, rated
+from tests.office.sessions.session.questioning.helpers import answered
+from tests.support.browsing import looks
 
 __all__ = ["context"]
 

@@ -10,8 +10,8 @@ from playwright.sync_api import expect
 
 from tests.hub.web.in_browser_helpers import SIDEWAYS
 from tests.office.query_counts_helpers import LISTS, Reader
-from tests.pace import PATIENCE_MS
 from tests.releases.opening_helpers import opened, unpack
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

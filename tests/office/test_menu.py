@@ -8,7 +8,7 @@ from lxml import html
 
 from office.kit.registry import KIT, slices
 from office.kit.slice import Area
-from tests.office.profile.helpers import save_profile
+from tests.office.administration.profile.helpers import save_profile
 
 ENTRIES = [entry for office_slice in slices() for entry in office_slice.entries]
 MENU = [entry for entry in ENTRIES if not (entry.parent or entry.period or entry.action)]

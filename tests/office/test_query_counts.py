@@ -127,7 +127,7 @@ def another(column):
 @pytest.fixture
 def readers(tmp_path, bundled, monkeypatch):
     # A page looks for unread scans only where Tesseract is installed.
-    monkeypatch.setattr("office.documents.pipeline.queue.missing_parts", list)
+    monkeypatch.setattr("office.sessions.documents.pipeline.queue.missing_parts", list)
     single, double = unpack("0e26858e", "demo", tmp_path), tmp_path / "double"
     with opened(single) as house, write(house.site.office) as connection:
         add_rows(connection)

@@ -8,7 +8,7 @@ import pytest
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, people, plan
 from tests.office.secretariat import Secretariat, Visitor, read_pdf
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 PAGE = "/office/rehearsal"
 pytestmark = pytest.mark.timeout(180)

@@ -9,7 +9,7 @@ from office.kit.registry import pages
 from tests.hub.meeting.sentences import people, plan
 from tests.hub.web.guests import TABLE, where
 from tests.office import access
-from tests.office.petitions.meetings.planning import plan as plan_meeting
+from tests.office.casework.petitions.meetings.planning import plan as plan_meeting
 from tests.office.routes_helpers import FILLED, ROLES, filled
 from tests.office.secretariat import Secretariat
 

@@ -14,9 +14,9 @@ from hub.web.requests import PageRequest
 from hub.web.users import Site, User
 from office.kit import parsed_uploads
 from office.kit.parsed_uploads import RETENTION, ParsedUploads
-from office.session.reading import Reading, read_session
+from office.sessions.session.reading import Reading, read_session
 from tests.hub.auth.hall import HA, SON, Hall, refused
-from tests.office.session.importing.views_helpers import session_file
+from tests.office.sessions.session.importing.views_helpers import session_file
 
 READING = read_session(session_file())
 GONE = "office.upload_gone"

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 
 def says(page, text):

@@ -6,7 +6,7 @@ from hub.meeting.base import HALL
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.sitting.session import OpenSitting
-from office.meetings.operations import SITTING
+from office.sessions.meetings.operations import SITTING
 from tests.pictures import eve
 from tests.pictures.council import CLERK, OTHER_CLERK
 

@@ -28,9 +28,9 @@ from nghitruong.demo.office.meetings import demo_meeting, read_meeting
 from nghitruong.demo.office.registry import add_demo_data
 from nghitruong.demo.questioning import Questioning
 from nghitruong.demo.story import demonstration_plan
-from office.exchange.simulator.bodies import DEMO_COUNCIL
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from office.papers.exchange.simulator.bodies import DEMO_COUNCIL
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 type Tell = Callable[[SubmitCommand, int], object]
 

@@ -6,7 +6,7 @@ from hub.auth.service import Door
 from tests.nghitruong.cli.running import running
 from tests.pictures import eve
 from tests.pictures.council import ADMINISTRATOR, CLERK
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 tell = eve.tell
 

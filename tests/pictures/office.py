@@ -9,7 +9,7 @@ from playwright.async_api import Error
 from hub.auth.service import Door
 from nghitruong.demo.office.units import OFFICIAL
 from nghitruong.demo.web.tasks import TASKS, first_draft
-from tests.office.documents.papers import papers_in
+from tests.office.sessions.documents.papers import papers_in
 from tests.pictures import papers, sitting
 from tests.pictures.council import ADMINISTRATOR, CHAIR, CLERK
 from tests.pictures.papers import LOADED, wait_for_demo_data

@@ -6,9 +6,9 @@ from pathlib import Path
 from sqlalchemy import Engine, func, select
 
 from hub.auth.service import Door
-from office.documents.tables import renditions, versions
 from office.kit.jobs.tables import ACTIVE, jobs
-from tests.office.documents.papers import papers_in
+from office.sessions.documents.tables import renditions, versions
+from tests.office.sessions.documents.papers import papers_in
 from tests.pictures import sitting
 from tests.pictures.council import CLERK, SECRETARY
 from tests.pictures.studio import Screen, Studio

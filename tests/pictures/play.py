@@ -7,14 +7,14 @@ from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from office.exchange.simulator.server import running
-from office.exchange.simulator.state import prepare
-from tests.browsing import QUICK, WHOLE, started
+from office.papers.exchange.simulator.server import running
+from office.papers.exchange.simulator.state import prepare
 from tests.pictures import arrival, bodies
 from tests.pictures.council import served
 from tests.pictures.developing import develop
 from tests.pictures.studio import Studio
 from tests.pictures.webcam import switches
+from tests.support.browsing import QUICK, WHOLE, started
 
 # Coloured fringes on letters suit one monitor only, and double a picture's size.
 SWITCHES = ("--disable-lcd-text", "--hide-scrollbars", "--mute-audio")

@@ -14,10 +14,10 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.box.voter import Voter
 from tests.chair_console.page import other
 from tests.hub.verifiable.room import Room
-from tests.pace import PATIENCE
 from tests.pictures import sitting
 from tests.pictures.council import CHAIR, CLERK
 from tests.pictures.voting import OPERATORS
+from tests.support.pace import PATIENCE
 
 tell = sitting.tell
 

@@ -10,10 +10,10 @@ from playwright.async_api import Browser, Error, Locator, Page, ViewportSize
 from hub.auth.service import Door
 from hub.catalogue import text
 from nghitruong.demo.afar.screen import MediaScreen
-from tests.pace import PATIENCE_MS
 from tests.pictures.council import Council
 from tests.pictures.shots import FAILED, LANGUAGES
 from tests.pictures.webcam import NAMED
+from tests.support.pace import PATIENCE_MS
 
 SIZES = {Door.DESK: (1366, 768), Door.SEAT: (1280, 800), Door.WALL: (1920, 1080)}
 DOORS = {"desk": Door.DESK, "tablet": Door.SEAT, "hall": Door.WALL}

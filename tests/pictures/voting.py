@@ -18,10 +18,10 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo import cast
 from nghitruong.demo.afar.screen import MediaScreen
 from tests.chair_console.page import other, settled
-from tests.pace import PATIENCE
 from tests.pictures.council import CLERK, SECRETARY
 from tests.pictures.shots import OVERVIEW
 from tests.pictures.studio import Screen, Studio, Twins
+from tests.support.pace import PATIENCE
 
 SECONDS = 120  # a busy machine must have its pictures before the clock closes the vote
 SLOW, NEVER = 7, 2  # so many have not pressed while the vote is open, and at its close

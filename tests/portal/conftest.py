@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.office.casework.feedback.conftest import street
 from tests.office.conftest import backoffice
-from tests.office.feedback.conftest import street
 from tests.portal.public import Public
 
 __all__ = ["backoffice", "street"]

@@ -5,8 +5,8 @@ from pathlib import Path
 
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
-from tests.pace import PATIENCE
-from tests.servers import children, wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import children, wait_until
 
 LONG_ALONE = {"NGHITRUONG_PORTAL_ALONE_SECONDS": "600"}
 

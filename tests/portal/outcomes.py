@@ -3,10 +3,10 @@
 import re
 from html import unescape
 
+from office.casework.tasks.passages import Origin
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
-from office.publishing.outcomes.erasure import SWEEP
-from office.tasks.passages import Origin
+from office.public.publishing.outcomes.erasure import SWEEP
 
 
 def publish(public, kind: str, key: str) -> None:

@@ -8,11 +8,11 @@ import uvicorn
 from msgspec.structs import replace
 
 from bench.portal_proof import solved
-from office.feedback import switches
+from office.casework.feedback import switches
 from portal.application import application
 from portal.kit.portal import Portal
 from tests.hub.web.guests import SECONDS, Server
-from tests.office.feedback.street import Street
+from tests.office.casework.feedback.street import Street
 from tests.office.secretariat import Visitor
 
 LITTLE_WORK = 6

@@ -13,9 +13,9 @@ from tests.hub.captions_helpers import CLOSE, SPEAKING, captioning
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import Hub
 from tests.nghitruong.edge.conftest import Halls, halls
-from tests.office.record.recordings.in_browser_helpers import look_at
-from tests.office.record.transcripts.conftest import model
-from tests.pace import PATIENCE_MS
+from tests.office.decisions.record.recordings.in_browser_helpers import look_at
+from tests.office.decisions.record.transcripts.conftest import model
+from tests.support.pace import PATIENCE_MS
 
 __all__ = ["halls", "model"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]

@@ -10,8 +10,8 @@ from starlette.responses import PlainTextResponse
 
 from hub.errors import UserError
 from nghitruong.demo.office.feedback_pictures import picture
-from office.feedback.intake import Report, receive_all
-from office.feedback.tables import cases, looks, photos, reporters
+from office.casework.feedback.intake import Report, receive_all
+from office.casework.feedback.tables import cases, looks, photos, reporters
 from office.kit.changes import history
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
@@ -22,8 +22,8 @@ from portal.kit.group_commit import GroupWriter
 from portal.kit.intake import REPORTS_PER_DEVICE, UNPROVEN_TOTAL_FACTOR
 from portal.kit.page import Page
 from portal.kit.proof_of_work import is_valid_proof
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 def take(visit):

@@ -15,12 +15,12 @@ from portal.kit.limits import HOUR, RateLimits
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.nghitruong.cli.running import gone, is_running
-from tests.office.documents.papers import papers_in
-from tests.pace import PATIENCE
+from tests.office.sessions.documents.papers import papers_in
 from tests.portal.helpers import LONG_ALONE, is_free, portal_of, portals_of, served
 from tests.portal.live.conftest import publish
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]
 

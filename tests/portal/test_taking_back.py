@@ -8,35 +8,35 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
-from office.documents.operations import add_version, address, issue, move
-from office.documents.redaction.tables import public_copies
-from office.documents.rules import State
-from office.documents.tables import renditions
+from office.casework.letters.reception.tables import days
+from office.decisions.record.transcripts import storage
+from office.decisions.record.transcripts.queries import Word
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.content import save_file
-from office.letters.reception.tables import days
-from office.news.sittings import prepare_drafts
-from office.outgoing import operations as register
-from office.outgoing.scans import _replace_scan
-from office.outgoing.tables import outgoing
-from office.publishing import editions
-from office.publishing.editions import count_change
-from office.publishing.meetings.offers import draft_of, planned_meetings
-from office.publishing.meetings.public import MEETINGS
-from office.publishing.papers import FiledPaper
-from office.publishing.sessions.choices import Choice, keep_choice, proposed_choice
-from office.publishing.sessions.today import behind
-from office.publishing.tables import annulled_votes
-from office.record.transcripts import storage
-from office.record.transcripts.queries import Word
+from office.papers.outgoing import operations as register
+from office.papers.outgoing.scans import _replace_scan
+from office.papers.outgoing.tables import outgoing
+from office.public.news.sittings import prepare_drafts
+from office.public.publishing import editions
+from office.public.publishing.editions import count_change
+from office.public.publishing.meetings.offers import draft_of, planned_meetings
+from office.public.publishing.meetings.public import MEETINGS
+from office.public.publishing.papers import FiledPaper
+from office.public.publishing.sessions.choices import Choice, keep_choice, proposed_choice
+from office.public.publishing.sessions.today import behind
+from office.public.publishing.tables import annulled_votes
+from office.sessions.documents.operations import add_version, address, issue, move
+from office.sessions.documents.redaction.tables import public_copies
+from office.sessions.documents.rules import State
+from office.sessions.documents.tables import renditions
 from tests.hub.auth.hall import CLERK
 from tests.hub.meeting.sentences import START
-from tests.office.documents.papers import Papers
-from tests.office.news.editing import press, value
-from tests.office.publishing.published import DOCUMENT, published
-from tests.office.record.archive.sessions import RESOLUTION
-from tests.office.tasks.review import sources
-from tests.office.tasks.review.helpers import publish_resolutions
+from tests.office.casework.tasks.review import sources
+from tests.office.casework.tasks.review.helpers import publish_resolutions
+from tests.office.decisions.record.archive.sessions import RESOLUTION
+from tests.office.public.news.editing import press, value
+from tests.office.public.publishing.published import DOCUMENT, published
+from tests.office.sessions.documents.papers import Papers
 from tests.portal.outcomes import read
 
 pytestmark = pytest.mark.slow

@@ -2,13 +2,13 @@
 
 import pytest
 
-from office.feedback.store import PATH
-from office.feedback.tables import photos
-from office.submissions.tables import submissions
+from office.casework.feedback.store import PATH
+from office.casework.feedback.tables import photos
+from office.public.submissions.tables import submissions
 from portal.application import pages
 from tests.portal.contact.citizen import PDF, WRITER, Citizen, switch, took
 from tests.portal.phone.land import from_camera, settled
-from tests.scanner import MARK, VIRUS, use_scanner
+from tests.support.scanner import MARK, VIRUS, use_scanner
 
 
 @pytest.mark.slow

@@ -34,10 +34,10 @@ from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.axis import FOLDER, with_axis
 from nghitruong.demo.office import documents
 from nghitruong.province import records, records_backup
-from office.exchange.simulator.state import prepare
 from office.kit.jobs.queue import schedule
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
+from office.papers.exchange.simulator.state import prepare
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.record.boxed import RATING
 from tests.hub.served import a_hub

@@ -2,7 +2,7 @@
 
 import pytest
 
-from office.documents.rendering.messages import RenderedPage
+from office.sessions.documents.rendering.messages import RenderedPage
 from tests.releases.papers_helpers import papers_at
 
 FROZEN = list(papers_at("submitted"))
@@ -59,4 +59,6 @@ def exception_for(kind, step):
 @pytest.fixture(autouse=True)
 def unread_scans(monkeypatch):
     """Looking for a stamp of secrecy takes a second for each scan, and has its own tests."""
-    monkeypatch.setattr("office.registers.secrecy.read_first_page", lambda *_: RenderedPage())
+    monkeypatch.setattr(
+        "office.papers.registers.secrecy.read_first_page", lambda *_: RenderedPage()
+    )

@@ -17,7 +17,7 @@ from hub.auth.service import SECOND
 from hub.settings import Settings
 from nghitruong.__main__ import main
 from nghitruong.app.application import Application
-from tests.clocks import stop_clock
+from tests.support.clocks import stop_clock
 
 NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND
 # A time just after each release was frozen, where that is later than NOW.

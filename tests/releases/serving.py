@@ -17,7 +17,7 @@ from nghitruong.app.asgi import ASGIApplication
 from office.kit.changes import change
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
-from office.outgoing.tables import outgoing
+from office.papers.outgoing.tables import outgoing
 from tests.hub.served import at
 from tests.office.secretariat import Visitor
 from tests.releases.duties import tick_duties

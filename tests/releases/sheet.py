@@ -13,8 +13,8 @@ from tempfile import TemporaryDirectory
 from PIL import Image, ImageDraw
 from sqlalchemy import select
 
+from office.casework.letters.tables import steps
 from office.kit.files.content import read_stored_file
-from office.letters.tables import steps
 from tests.releases.papers_helpers import council_at
 from tests.releases.writing import signing
 from tests.releases.writing.kinds import list_kinds

@@ -6,21 +6,21 @@ from io import BytesIO
 import docx
 from lxml import html
 
-from office.documents.dossiers.paths import item_path
-from office.documents.pipeline.erasure import FINISH_ERASING
+from office.casework.letters.tables import steps as letter_steps
 from office.kit.files.content import read_stored_file
-from office.letters.tables import steps as letter_steps
-from office.outgoing.operations import State
-from office.outgoing.scans import RECEIVE
-from office.questioning_plan import secrecy
+from office.oversight.questioning_plan import secrecy
+from office.papers.outgoing.operations import State
+from office.papers.outgoing.scans import RECEIVE
+from office.sessions.documents.dossiers.paths import item_path
+from office.sessions.documents.pipeline.erasure import FINISH_ERASING
 from tests.hub.web.guests import forms_of
+from tests.office.decisions.record.minutes.desk import write
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch
-from tests.office.paperwork import in_word
-from tests.office.record.minutes.desk import write
-from tests.office.registers.desk import OUT, pdf_of
+from tests.office.papers.paperwork import in_word
+from tests.office.papers.registers.desk import OUT, pdf_of
+from tests.office.papers.signing.bureau import shown
 from tests.office.secretariat import read_pdf
-from tests.office.signing.bureau import shown
 from tests.releases.serving import CLERK
 from tests.releases.writing import matters, signing
 

@@ -13,20 +13,19 @@ from hub.meeting.kinds import VoteStage
 from hub.meeting.state.loss_state import LossEffect
 from hub.meeting.votes.losses import AcceptLoss, held_votes
 from nghitruong.__main__ import main
-from office.admin.health.installation import Installation
-from office.admin.health.runner import run_checks
-from office.rewording.store import PATH as REWORDING
-from office.rewording.tables import entries
-from office.roster.contacts import load_contacts
-from office.roster.paths import HANDOVER
-from office.roster.queries import delegates_on, list_terms
-from tests.failures import expects_error
+from office.administration.admin.health.installation import Installation
+from office.administration.admin.health.runner import run_checks
+from office.council.roster.contacts import load_contacts
+from office.council.roster.paths import HANDOVER
+from office.council.roster.queries import delegates_on, list_terms
+from office.public.rewording.store import PATH as REWORDING
+from office.public.rewording.tables import entries
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.office.paperwork import in_word
-from tests.office.publishing.council import portal_on
-from tests.office.roster.lists import panel
+from tests.office.council.roster.lists import panel
+from tests.office.papers.paperwork import in_word
+from tests.office.public.publishing.council import portal_on
 from tests.releases import steps
 from tests.releases.opening_helpers import (
     WRITTEN,
@@ -42,6 +41,7 @@ from tests.releases.writing import briefs
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.terms import LEAVER, NAMESAKE, NEWCOMER
 from tests.releases.writing.word_versions import DOWNLOADED, IN_WORD, LATER
+from tests.support.failures import expects_error
 
 RELEASE = "e35f973cc"
 NOW, FIRST_DAY = WRITTEN[RELEASE], date(2026, 12, 31)

@@ -12,14 +12,14 @@ from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
 from hub.meeting.base import CommandContext
 from hub.meeting.people import Role
 from hub.meeting.sitting.session import PlanSession
-from office.agenda.links import placements
-from office.agenda.operations import Agenda, Matter
-from office.agenda.tables import links
 from office.kit.fingerprints import new_form_id
-from office.meetings.operations import update_meeting
-from office.proceedings.agenda import AgendaUpdater
-from office.session.agenda import agenda_items
-from office.session.membership.plans import plan_of_meeting
+from office.oversight.proceedings.agenda import AgendaUpdater
+from office.planning.agenda.links import placements
+from office.planning.agenda.operations import Agenda, Matter
+from office.planning.agenda.tables import links
+from office.sessions.meetings.operations import update_meeting
+from office.sessions.session.agenda import agenda_items
+from office.sessions.session.membership.plans import plan_of_meeting
 from tests.releases.papers_helpers import council_at, manifest
 from tests.releases.serving import CLERK, served
 from tests.releases.writing.agenda import buttons

@@ -17,18 +17,17 @@ from hub.auth import accounts, sign_in
 from hub.auth.audit import ActingUser
 from hub.auth.service import SECOND, Door
 from hub.errors import UserError
-from office.documents.compare.clauses import Place
+from office.casework.letters.identity import Identities
+from office.casework.letters.tables import letters
+from office.decisions.library.acts import load_acts
 from office.kit.files.content import read_stored_file
-from office.letters.identity import Identities
-from office.letters.tables import letters
-from office.library.acts import load_acts
-from office.official.document import Paragraph
-from office.official.word.round_trip import returned_in
-from office.outgoing.operations import State
+from office.papers.outgoing.operations import State
+from office.sessions.documents.compare.clauses import Place
+from office.text.official.document import Paragraph
+from office.text.official.word.round_trip import returned_in
 from tests.hub.served import at
-from tests.machine import needs
-from tests.office.admin.audit.reading import exported
-from tests.office.publishing.council import portal_on
+from tests.office.administration.admin.audit.reading import exported
+from tests.office.public.publishing.council import portal_on
 from tests.releases import steps
 from tests.releases.everyday_helpers import RELEASE, kept
 from tests.releases.opening_helpers import (
@@ -42,6 +41,7 @@ from tests.releases.writing.everyday import ADMINISTRATOR, PASSWORD, PHONE_SECRE
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.matters import submit_worded
 from tests.releases.writing.word_versions import IN_WORD, MINUTES, TABLE, TYPED
+from tests.support.machine import needs
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -10,13 +10,12 @@ import pytest
 
 from hub.clock import machine_time
 from office.kit.files.content import read_stored_file
-from office.outgoing import in_accounts, reached
-from office.outgoing.operations import UNISSUED, State
-from office.outgoing.recipients import deliveries_of
-from office.outgoing.tables import outgoing
-from office.signing.report import Verdict
-from office.signing.verification import check_pdf
-from tests.machine import needs
+from office.papers.outgoing import in_accounts, reached
+from office.papers.outgoing.operations import UNISSUED, State
+from office.papers.outgoing.recipients import deliveries_of
+from office.papers.outgoing.tables import outgoing
+from office.papers.signing.report import Verdict
+from office.papers.signing.verification import check_pdf
 from tests.releases import steps
 from tests.releases.lifecycle_helpers import (
     FROZEN,
@@ -30,6 +29,7 @@ from tests.releases.papers_helpers import council_at, manifest, papers_at
 from tests.releases.serving import served
 from tests.releases.writing.kinds import list_kinds
 from tests.releases.writing.sessions import COMING, FIRST, secret_items
+from tests.support.machine import needs
 
 __all__ = ["unread_scans"]
 

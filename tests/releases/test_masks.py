@@ -6,18 +6,18 @@ import pytest
 from sqlalchemy import func, select
 
 from db.engine import write
-from office.admin.health.runner import check_site
+from office.administration.admin.health.runner import check_site
+from office.casework.letters.tables import letters, steps
 from office.kit.database.tables import changed_rows
 from office.kit.database.verify import verify_tables
 from office.kit.jobs.queue import run_now
-from office.letters.tables import letters, steps
-from office.outgoing.tables import outgoing
-from office.publishing.tables import editions
-from office.rewording.jobs import REVIEW
-from office.rewording.store import PATH
-from office.rewording.tables import entries
-from tests.office.members.council import words_of
-from tests.office.publishing.council import portal_on
+from office.papers.outgoing.tables import outgoing
+from office.public.publishing.tables import editions
+from office.public.rewording.jobs import REVIEW
+from office.public.rewording.store import PATH
+from office.public.rewording.tables import entries
+from tests.office.public.publishing.council import portal_on
+from tests.office.sessions.members.council import words_of
 from tests.releases.opening_helpers import read_member, unpack
 from tests.releases.serving import served
 from tests.releases.writing.everyday import ADMINISTRATOR

@@ -3,10 +3,10 @@
 import pytest
 from sqlalchemy import select
 
-from office.citizen_inbox.tables import items
-from office.letters.tables import letters
-from office.session.agenda import agenda_items
-from office.submissions.tables import submissions
+from office.casework.letters.tables import letters
+from office.public.citizen_inbox.tables import items
+from office.public.submissions.tables import submissions
+from office.sessions.session.agenda import agenda_items
 from tests.releases.papers_helpers import council_at, manifest
 
 COMING, QUESTIONING = "Kỳ họp thứ 4 HĐND", "Phiên chất vấn của Thường trực HĐND"

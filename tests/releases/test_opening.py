@@ -14,7 +14,7 @@ from nghitruong.app.asgi import ASGIApplication
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub, at
-from tests.office.publishing.council import portal_on
+from tests.office.public.publishing.council import portal_on
 from tests.releases.duties import tick_duties
 from tests.releases.opening_helpers import (
     NOW,

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from nghitruong.__main__ import main
-from office.outgoing.operations import State
-from office.paperwork.drafts import paper_path
-from tests.office.paperwork.in_word import keep_words
+from office.papers.outgoing.operations import State
+from office.papers.paperwork.drafts import paper_path
+from tests.office.papers.paperwork.in_word import keep_words
 from tests.releases.opening_helpers import (
     assert_rows_survive,
     assert_verifies_as_then,

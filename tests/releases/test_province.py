@@ -105,7 +105,9 @@ def test_a_damaged_byte_costs_a_province_one_file_which_it_names(tmp_path, monke
     old, data = settings.load(lost), lost / "councils/tan-phu/data"
     digest = attach(data, "thumbnail.webp", b"a page")
     recovery.start_encrypting(data / "keys")
-    monkeypatch.setattr("office.admin.backups.operations.recovery.are_saved", lambda *_: True)
+    monkeypatch.setattr(
+        "office.administration.admin.backups.operations.recovery.are_saved", lambda *_: True
+    )
     newest = back_up(data, lost / "backups/tan-phu")
     recovery.save_keys(data / "keys", newest.parent, old.keys_dir)
     records_backup.save(old, [], code)

@@ -18,13 +18,13 @@ from hub.auth.service import MINUTE, SECOND
 from nghitruong.__main__ import main
 from nghitruong.app.asgi import ASGIApplication
 from nghitruong.demo.office.registry import HOOKS
-from office.documents.tables import pages
-from office.guests.tables import guests
 from office.kit.jobs import queue
 from office.kit.jobs.tables import State, jobs
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
-from tests.office.members.council import Postbox
+from office.sessions.documents.tables import pages
+from office.sessions.guests.tables import guests
+from tests.office.sessions.members.council import Postbox
 from tests.releases.duties import tick_duties
 from tests.releases.opening_helpers import assert_shown, opened, unpack
 

@@ -8,16 +8,16 @@ from sqlalchemy import func, select
 
 from db.engine import OFFICE_FILE
 from hub.auth.audit import ActingUser
-from office.documents.compare.clauses import Place
+from office.decisions.library import review
+from office.decisions.library.acts import load_acts
+from office.decisions.library.doubts import load_unclear
+from office.decisions.library.indexing import CATCH_UP
+from office.decisions.library.texts import load_text
+from office.decisions.record.life.tables import entered, link_passages, links
 from office.kit.changes import change
 from office.kit.database.tables import changes
 from office.kit.jobs import Job
-from office.library import review
-from office.library.acts import load_acts
-from office.library.doubts import load_unclear
-from office.library.indexing import CATCH_UP
-from office.library.texts import load_text
-from office.record.life.tables import entered, link_passages, links
+from office.sessions.documents.compare.clauses import Place
 from tests.releases.opening_helpers import WRITTEN, opened, unpack
 
 NOW, TODAY = WRITTEN["f0fb27ca"], date(2027, 1, 3)

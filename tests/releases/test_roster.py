@@ -13,9 +13,9 @@ from hub.auth.service import Door
 from hub.clock import localtime
 from nghitruong.__main__ import main
 from nghitruong.app.asgi import ASGIApplication
+from office.council.roster.queries import bodies_on, roster_on
 from office.kit.rights.tables import post
-from office.roster.queries import bodies_on, roster_on
-from office.session.membership.plans import plan_of_meeting, with_roster
+from office.sessions.session.membership.plans import plan_of_meeting, with_roster
 from tests.hub.served import at
 from tests.office.forms import filled
 from tests.releases.duties import tick_duties

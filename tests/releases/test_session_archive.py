@@ -10,27 +10,27 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.documents.tables import renditions, versions
+from office.decisions.record.loader import account_in
+from office.decisions.record.minutes.queries import load_history, submitted_entries
+from office.decisions.record.minutes.tables import with_reasons
 from office.kit.files.content import read_stored_file
-from office.outgoing.operations import check_signing
-from office.outgoing.tables import outgoing
-from office.publishing import editions, tables
-from office.publishing.editions import EditionDraft
-from office.publishing.sessions import public
-from office.publishing.sessions.choices import on_offer, withheld_for_reasons
-from office.publishing.sessions.earlier_minutes import MEND, queue_mending
-from office.publishing.sessions.jobs import _document, _minutes
-from office.publishing.sessions.serializers import SessionSerializer
-from office.publishing.sessions.shapes import SESSIONS, Minutes
-from office.record.loader import account_in
-from office.record.minutes.queries import load_history, submitted_entries
-from office.record.minutes.tables import with_reasons
+from office.papers.outgoing.operations import check_signing
+from office.papers.outgoing.tables import outgoing
+from office.public.publishing import editions, tables
+from office.public.publishing.editions import EditionDraft
+from office.public.publishing.sessions import public
+from office.public.publishing.sessions.choices import on_offer, withheld_for_reasons
+from office.public.publishing.sessions.earlier_minutes import MEND, queue_mending
+from office.public.publishing.sessions.jobs import _document, _minutes
+from office.public.publishing.sessions.serializers import SessionSerializer
+from office.public.publishing.sessions.shapes import SESSIONS, Minutes
+from office.sessions.documents.tables import renditions, versions
 from tests.nghitruong.cli.typed import asked, done
-from tests.office.documents.dossiers.sittings import work_off
-from tests.office.documents.papers import Papers, papers_in
-from tests.office.publishing.council import portal_on, soon
-from tests.office.record.archive.folder_helpers import all_words, facts_of
-from tests.office.record.archive.sessions import VI, verified
+from tests.office.decisions.record.archive.folder_helpers import all_words, facts_of
+from tests.office.decisions.record.archive.sessions import VI, verified
+from tests.office.public.publishing.council import portal_on, soon
+from tests.office.sessions.documents.dossiers.sittings import work_off
+from tests.office.sessions.documents.papers import Papers, papers_in
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

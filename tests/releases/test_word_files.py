@@ -3,7 +3,7 @@
 import pytest
 
 from office.kit.files.content import read_stored_file
-from office.official.word.round_trip import returned_in
+from office.text.official.word.round_trip import returned_in
 from tests.releases.papers_helpers import council_at, papers_at
 
 

@@ -5,12 +5,12 @@ import json
 import pytest
 from sqlalchemy import select
 
-from office.paperwork.tables import texts
-from tests.machine import needs
+from office.papers.paperwork.tables import texts
 from tests.releases import steps
 from tests.releases.everyday_helpers import RELEASE, kept
 from tests.releases.opening_helpers import unpack
 from tests.releases.serving import served
+from tests.support.machine import needs
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -24,8 +24,8 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub
-from tests.pace import PATIENCE_MS
 from tests.room_display.council import CHAIR, CLERK, DISPLAY, SITTING, council, ids
+from tests.support.pace import PATIENCE_MS
 
 ROOT = Path(__file__).resolve().parents[2]
 HD = (1920, 1080)

@@ -9,7 +9,7 @@ from hub.meeting.people import Group, Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan, Session, Sitting
-from tests.days import day_ahead
+from tests.support.days import day_ahead
 
 CHAIR, SECRETARY, CLERK, DISPLAY = "D001", "TK1", "VP1", "W1"
 SITTING, REPORT, DISCUSSION, SHORT, LONG, LONGEST = "B1", "7", "28", "30", "46", "47"

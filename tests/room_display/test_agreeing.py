@@ -28,12 +28,12 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import ROOT, pictured
 from tests.chair_console.page import unfold_hall
-from tests.pace import PATIENCE, PATIENCE_MS
 from tests.room_display.conftest import Chamber, shows
 from tests.room_display.council import CHAIR, CLERK, SECRETARY, SITTING, TITLES, council, ids
 from tests.room_display.measuring import readable
+from tests.support.browsing import ROOT, pictured
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -9,8 +9,8 @@ import pytest
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
 from tests.media.clips.tones import Recording
-from tests.office.record.transcripts.conftest import model
-from tests.office.record.transcripts.reciting import spoken
+from tests.office.decisions.record.transcripts.conftest import model
+from tests.office.decisions.record.transcripts.reciting import spoken
 from tests.room_display.conftest import ROOT, Chamber
 from tests.room_display.council import SITTING
 

@@ -8,9 +8,9 @@ from hub.meeting.kinds import ItemKind, SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.state.meeting import Item, Room
-from tests.browsing import ROOT, pictured
 from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import SITTING, council
+from tests.support.browsing import ROOT, pictured
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

@@ -7,14 +7,14 @@ import pytest
 from playwright.async_api import Browser
 
 from hub.auth.service import Door
-from tests.browsing import ROOT, grave, pictured
-from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.disk_helpers import disk, pytestmark
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-from tests.servers import Disk
+from tests.support.browsing import ROOT, grave, pictured
+from tests.support.failures import expects_error
+from tests.support.servers import Disk
 
 __all__ = ["disk", "pytestmark"]
 

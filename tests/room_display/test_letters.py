@@ -15,7 +15,6 @@ from hub.meeting.speaking.floor import GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_start import OpenVote
-from tests.browsing import looks
 from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import (
     CHAIR,
@@ -30,6 +29,7 @@ from tests.room_display.council import (
     council,
 )
 from tests.room_display.measuring import lines, number_of_lines, readable
+from tests.support.browsing import looks
 
 pytestmark = pytest.mark.timeout(90)
 

@@ -16,7 +16,6 @@ from hub.meeting.sitting.hall import FollowMeeting, ShowScene
 from hub.meeting.state.election_state import Post
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from tests.browsing import ROOT, grave, looks, pictured
 from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import (
     CHAIR,
@@ -28,6 +27,7 @@ from tests.room_display.council import (
     name_of,
 )
 from tests.room_display.measuring import readable, unread
+from tests.support.browsing import ROOT, grave, looks, pictured
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

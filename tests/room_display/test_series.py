@@ -11,11 +11,11 @@ from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import ROOT, grave, pictured
-from tests.pace import PATIENCE_MS
 from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import CHAIR, LONG, LONGEST, SHORT
 from tests.room_display.measuring import readable
+from tests.support.browsing import ROOT, grave, pictured
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

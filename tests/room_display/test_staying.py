@@ -13,10 +13,10 @@ from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote
-from tests.browsing import ROOT, pictured
-from tests.pace import Pace
 from tests.room_display.conftest import Chamber, shows, until
 from tests.room_display.council import DISCUSSION, DISPLAY, LONGEST_NAME, SHORT
+from tests.support.browsing import ROOT, pictured
+from tests.support.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 

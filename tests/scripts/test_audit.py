@@ -10,7 +10,7 @@ from threading import Thread
 import pytest
 
 from scripts.components import ROOT, pins, read_lock
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 OSV_FLAW = {

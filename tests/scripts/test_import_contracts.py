@@ -9,14 +9,14 @@ from scripts.import_contracts import PrivateTestsContract, PrivateViewsContract
 @pytest.mark.parametrize(
     ("importer", "imported", "kept"),
     [
-        ("office.gifts.slice", "office.tasks.views", False),
-        ("office.gifts.slice", "office.tasks.doing.own_views", False),
-        ("office.gifts.slice", "office.tasks.views.page", False),
-        ("portal.tasks.part", "office.tasks.views", False),
+        ("office.casework.gifts.slice", "office.casework.tasks.views", False),
+        ("office.casework.gifts.slice", "office.casework.tasks.doing.own_views", False),
+        ("office.casework.gifts.slice", "office.casework.tasks.views.page", False),
+        ("portal.tasks.part", "office.casework.tasks.views", False),
         ("portal.ask.views", "portal.receipts.views", False),
-        ("office.tasks.slice", "office.tasks.doing.views", True),
-        ("office.gifts.views", "office.tasks.reviews", True),
-        ("office.gifts.views", "office.kit.forms.views", True),
+        ("office.casework.tasks.slice", "office.casework.tasks.doing.views", True),
+        ("office.casework.gifts.views", "office.casework.tasks.reviews", True),
+        ("office.casework.gifts.views", "office.kit.forms.views", True),
     ],
 )
 def test_a_package_imports_only_its_own_views_and_the_kits(importer, imported, kept):

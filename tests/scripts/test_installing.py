@@ -19,7 +19,7 @@ import pytest
 from hub.auth import certificates
 from scripts import environment
 from scripts.environment import VERSION
-from tests.runtimes import fetch_runtime, python_downloads
+from tests.support.runtimes import fetch_runtime, python_downloads
 
 ROOT = Path(__file__).resolve().parents[2]
 ABOUT = "Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n{more}"

@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from office.record.archive.record import JournalWithBoxes, write_record
-from tests.browsing import ROOT
+from office.decisions.record.archive.record import JournalWithBoxes, write_record
 from tests.hub.record.records import everything
 from tests.hub.verifier.votes import PROGRAM
-from tests.runtimes import fetch_runtime
+from tests.support.browsing import ROOT
+from tests.support.runtimes import fetch_runtime
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 
 RUFF = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["ruff"]
 OLDEST = {file: f"3.{it[3:]}" for file, it in RUFF["per-file-target-version"].items()}
-VERIFY = "office/record/archive/verify.py"
+VERIFY = "office/decisions/record/archive/verify.py"
 # Defines a file's functions, which evaluates their annotations. Other packages are stood in for.
 LOAD = """
 import runpy, sys

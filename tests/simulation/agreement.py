@@ -14,12 +14,12 @@ from sqlalchemy import func, select
 
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.convening.queries import issues_where
-from office.convening.tables import issues
+from office.casework.tasks.store import get_task
+from office.casework.tasks.tables import tasks
 from office.kit.database.tables import changed_rows
-from office.tasks.store import get_task
-from office.tasks.tables import tasks
-from tests.office.members.council import words_of
+from office.planning.convening.queries import issues_where
+from office.planning.convening.tables import issues
+from tests.office.sessions.members.council import words_of
 from tests.simulation.council import Council, opens
 from tests.simulation.people import CITIZEN, Person
 

@@ -4,10 +4,10 @@ from sqlalchemy import text
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
-from office.incoming.tables import incoming
+from office.casework.tasks.tables import tasks
 from office.kit.changes import change
-from office.outgoing.tables import signers
-from office.tasks.tables import tasks
+from office.papers.incoming.tables import incoming
+from office.papers.outgoing.tables import signers
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.people import Person

@@ -12,22 +12,22 @@ from sqlalchemy import Executable, select, text
 
 from hub.auth.service import Door
 from nghitruong.__main__ import main
-from office.admin.health.findings import Status
-from office.admin.health.runner import check_site
-from office.documents.tables import documents, versions
-from office.invitations.tables import invitations
+from office.administration.admin.health.findings import Status
+from office.administration.admin.health.runner import check_site
+from office.casework.tasks.store import COUNTED
+from office.casework.tasks.tables import tasks
+from office.casework.tasks.views.conditions import WAITING
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
-from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
-from office.tasks.views.conditions import WAITING
-from tests.form_walk import Page, kind_of
+from office.planning.invitations.tables import invitations
+from office.sessions.documents.tables import documents, versions
 from tests.simulation.ability import check_unattended
 from tests.simulation.agreement import check_agreement, check_mail
 from tests.simulation.council import Council, announced_count, list_total, opens
 from tests.simulation.leavers import check_leavers
 from tests.simulation.mentions import check_receipts
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, STAFF, UNLISTED, Person
+from tests.support.form_walk import Page, kind_of
 
 TODOS = "//main//ul[contains(@class, 'rows')]//a[not(contains(@class, 'key'))]"
 ADDRESSES = select(mailbox.c.address, mailbox.c.person).union(

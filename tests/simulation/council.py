@@ -7,8 +7,7 @@ from pathlib import Path
 from sqlalchemy import text
 
 from hub.auth.service import Door
-from tests.form_walk import Page, kind_of
-from tests.office.admin.audit.rights import RightsWatch
+from tests.office.administration.admin.audit.rights import RightsWatch
 from tests.simulation import offers, shared_browser
 from tests.simulation.marks import Secrets
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, UNLISTED, People, Person
@@ -16,6 +15,7 @@ from tests.simulation.routes import NOT_OPENED, route_of
 from tests.simulation.server import Clock, Server
 from tests.simulation.steps import Fault, Sending, Step
 from tests.startup import error_log
+from tests.support.form_walk import Page, kind_of
 
 MAX_REDIRECTS = 5
 SIGN_IN = re.compile(r"/(sign-in|pair)")

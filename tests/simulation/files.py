@@ -9,7 +9,7 @@ from PIL import Image
 
 from nghitruong.demo.office.workbook import sample_xlsx
 from office.kit.pdf import SANS, A4PdfWriter
-from tests.office.roster.lists import FIRST
+from tests.office.council.roster.lists import FIRST
 from tests.simulation.values import SENTENCES
 
 TITLES = {"to-trinh": "TỜ TRÌNH", "du-thao-nghi-quyet": "NGHỊ QUYẾT", "bao-cao": "BÁO CÁO"}

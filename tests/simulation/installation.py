@@ -12,7 +12,7 @@ from hub.meeting.people import Role
 from nghitruong.cli.demo import open_demonstration
 from office.kit.changes import change
 from office.kit.notices.tables import mailbox
-from tests.office.roster.lists import import_list
+from tests.office.council.roster.lists import import_list
 from tests.office.secretariat import Visitor
 from tests.simulation.people import People
 from tests.simulation.server import FIRST_DAY, Clock, Server, local_settings, seed_secrets

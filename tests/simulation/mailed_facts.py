@@ -2,9 +2,9 @@
 
 from sqlalchemy import select
 
-from office.tasks.store import COUNTED
-from office.tasks.tables import tasks
-from tests.office.roster.lists import submit
+from office.casework.tasks.store import COUNTED
+from office.casework.tasks.tables import tasks
+from tests.office.council.roster.lists import submit
 from tests.simulation.busy_leaver import send
 from tests.simulation.checks import audit
 from tests.simulation.council import Council

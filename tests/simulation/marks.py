@@ -1,6 +1,6 @@
 """Every typed text and name carries its step's mark, so a leak can be traced to its source.
 
-The marks are those of `tests/office/citizen_inbox/matters.py`: words that no masking knows.
+The marks are those of `tests/office/public/citizen_inbox/matters.py`: words that no masking knows.
 """
 
 import re

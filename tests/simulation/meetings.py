@@ -28,11 +28,11 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.anybody import Crowd, undecided
-from tests.pace import PATIENCE
 from tests.simulation.council import Council
 from tests.simulation.marks import text_mark
 from tests.simulation.steps import Step
 from tests.simulation.values import BODIES, SENTENCES
+from tests.support.pace import PATIENCE
 
 ITEMS, WHIMS = 3, 4  # in one sitting, and after each item
 PAUSES = 0.3  # the share of sittings that go on in a later step

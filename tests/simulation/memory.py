@@ -6,12 +6,12 @@ from collections import Counter, defaultdict, deque
 from typing import NamedTuple
 
 from hub.auth.service import DAY
-from tests.form_walk import Page, kind_of
 from tests.simulation.council import Council
 from tests.simulation.offers import Offer, offers_on
 from tests.simulation.people import CITIZEN, Person
 from tests.simulation.routes import NOT_SENT
 from tests.simulation.server import FIRST_DAY
+from tests.support.form_walk import Page, kind_of
 
 ROW = re.compile(r"[^?]*/\d+")
 ACCOUNT = re.compile(r"/office/people/([^/?]+)")

@@ -1,9 +1,9 @@
 """A receipt shows no other sender's name, even if staff have typed it into an answer."""
 
-from tests.form_walk import Page
 from tests.simulation.council import Council
 from tests.simulation.marks import marks_in, name_mark
 from tests.simulation.people import CITIZEN
+from tests.support.form_walk import Page
 
 
 def check_receipts(council: Council) -> None:

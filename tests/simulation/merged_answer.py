@@ -7,9 +7,9 @@ import random
 from collections import Counter
 
 from hub.auth.audit import ActingUser
+from office.casework.petitions import store
+from office.casework.petitions.likeness import lineage
 from office.kit.changes import change
-from office.petitions import store
-from office.petitions.likeness import lineage
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.marks import name_mark, text_mark

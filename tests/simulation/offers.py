@@ -7,10 +7,10 @@ from urllib.parse import urlsplit
 
 from lxml.html import HtmlElement
 
-from tests.form_walk import Form, Page, Values
 from tests.simulation.files import content_of
 from tests.simulation.people import Person
 from tests.simulation.steps import Sending
+from tests.support.form_walk import Form, Page, Values
 
 type Files = Mapping[str, tuple[str, bytes]]  # a name and the content, by field
 

@@ -13,10 +13,10 @@ from hub.auth.service import Door
 from hub.meeting.base import SECOND
 from hub.web.users import cookie_name
 from office.kit.database.tables import changed_rows
-from office.meetings.refresh import SOURCES
+from office.sessions.meetings.refresh import SOURCES
 from tests.hub.served import at
-from tests.pace import PATIENCE
 from tests.simulation.server import Server
+from tests.support.pace import PATIENCE
 
 CITIZEN, DEPARTMENT = "citizen", "department"  # they have no account
 LEAVER = "leaver"  # has an open account, but no role or post any more

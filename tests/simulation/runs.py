@@ -16,13 +16,13 @@ from msgspec import Struct
 
 from nghitruong.__main__ import GC_THRESHOLD
 from office.kit.processes import FunctionChild
-from tests.compiled import shared_templates
 from tests.hub.forked import ForkedFunctionChild, start_server
 from tests.simulation.council import Council
 from tests.simulation.installation import install
 from tests.simulation.steps import Fault, Step, Story
 from tests.simulation.year import Year
 from tests.startup import error_log
+from tests.support.compiled import shared_templates
 
 RUN_SECONDS = 6 * 3600
 PROGRESS_STEPS = 25

@@ -6,10 +6,10 @@ from datetime import date
 
 from lxml.html import HtmlElement
 
-from tests.form_walk import Page
 from tests.simulation.offers import Offer, offers_on
 from tests.simulation.steps import Sending
 from tests.simulation.values import Typist
+from tests.support.form_walk import Page
 
 ON_EVERY_PAGE = "/sign-out", "/choose", "/preferences"
 

@@ -20,17 +20,17 @@ from nghitruong.app.application import Application
 from nghitruong.app.members import _refresh_excuses
 from nghitruong.app.papers import load_updater
 from nghitruong.demo.axis import with_axis
-from office.admin.health.monitor import HealthMonitor
+from office.administration.admin.health.monitor import HealthMonitor
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
-from office.meetings.refresh import MemberRefresher
-from office.proceedings.agenda import AgendaUpdater
+from office.oversight.proceedings.agenda import AgendaUpdater
+from office.sessions.meetings.refresh import MemberRefresher
 from portal.application import application
 from portal.kit.portal import Portal
-from tests.office.members.council import Postbox
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.office.sessions.members.council import Postbox
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 FIRST_DAY = int(datetime.fromisoformat("2027-01-04T08:00+07:00").timestamp()) * SECOND
 # All visitors come from one address, and a day's requests from one instant.

@@ -7,11 +7,11 @@ from sqlalchemy import func, select
 
 from hub.web.access import ANYBODY
 from office.kit.database.tables import changed_rows
-from tests.form_walk import Page
 from tests.simulation import offers
 from tests.simulation.people import People, Person
 from tests.simulation.server import Server
 from tests.simulation.steps import Sending, Step
+from tests.support.form_walk import Page
 
 if TYPE_CHECKING:
     from tests.simulation.council import Council

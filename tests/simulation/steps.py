@@ -4,7 +4,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from tests.form_walk import Values
+from tests.support.form_walk import Values
 
 
 class Sending(Struct, kw_only=True, omit_defaults=True):

@@ -5,9 +5,9 @@ from datetime import date
 
 from lxml import html
 
-from office.roster.queries import delegates_on, list_terms
-from office.roster.rules import Delegate
-from tests.office.roster.lists import ROSTER, preview, submit
+from office.council.roster.queries import delegates_on, list_terms
+from office.council.roster.rules import Delegate
+from tests.office.council.roster.lists import ROSTER, preview, submit
 from tests.office.secretariat import Visitor
 from tests.simulation.council import Council
 from tests.simulation.people import Person

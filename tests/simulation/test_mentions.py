@@ -6,9 +6,9 @@ from datetime import date
 
 from lxml import html
 
-from tests.form_walk import Form
 from tests.simulation.marks import KNOWN_FOR, Secrets, name_mark, text_mark
 from tests.simulation.values import Typist
+from tests.support.form_walk import Form
 
 
 def test_the_typist_names_the_sender_of_the_matter_that_it_answers():

@@ -28,12 +28,12 @@ if __name__ == "__main__":
 WRONG_FACTS = """
 import sys
 from msgspec.structs import replace
-from office.calendars import feed_views
-from office.convening import placeholders
-from office.invitations import mail, paper
-from office.record.drafting import votes
-from office.tasks.doing import mail as task_mail
-from office.tasks.reminders import feed
+from office.planning.calendars import feed_views
+from office.planning.convening import placeholders
+from office.planning.invitations import mail, paper
+from office.decisions.record.drafting import votes
+from office.casework.tasks.doing import mail as task_mail
+from office.casework.tasks.reminders import feed
 from portal.feeds import calendars
 from portal.opendata import session_records
 from tests.simulation.__main__ import main

@@ -5,7 +5,7 @@ from datetime import timedelta
 from sqlalchemy import text
 
 from hub.auth.service import DAY
-from tests.office.roster.lists import ROSTER, submit
+from tests.office.council.roster.lists import ROSTER, submit
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.steps import Step

@@ -10,8 +10,8 @@ from itertools import groupby
 
 from lxml.html import HtmlElement
 
-from tests.form_walk import Form, Values
 from tests.simulation.marks import ANSWER_FIELDS, name_mark, senders_of, text_mark
+from tests.support.form_walk import Form, Values
 
 # Few, so that matters resemble each other and get merged.
 SENTENCES = (

@@ -11,7 +11,6 @@ from urllib.parse import urlencode, urlsplit
 
 from msgspec.structs import replace
 
-from tests.form_walk import NOT_FOLLOWED, Form, Page, kind_of
 from tests.simulation.council import Council, has_errors, opens
 from tests.simulation.files import name_for
 from tests.simulation.memory import ROW, UPSETTING, FormKind, Memory, rows_in
@@ -20,6 +19,7 @@ from tests.simulation.people import CITIZEN, DEPARTMENT, REGULARS, UNLISTED, Per
 from tests.simulation.routes import NOT_OPENED
 from tests.simulation.steps import Sending, Step
 from tests.simulation.values import Typist
+from tests.support.form_walk import NOT_FOLLOWED, Form, Page, kind_of
 
 ROLES = {
     "clerk": 40,

@@ -12,7 +12,6 @@ from zlib import crc32
 
 from hub.meeting.base import SECOND, Command
 from hub.meeting.state.meeting import Meeting
-from tests.form_walk import Page
 from tests.simulation import offers
 from tests.simulation.council import SHARED_LINK, Council, is_accepted
 from tests.simulation.marks import text_mark
@@ -23,6 +22,7 @@ from tests.simulation.script import Typed, choose_offer, fill_in, name_of
 from tests.simulation.server import seed_secrets
 from tests.simulation.steps import Step
 from tests.simulation.values import Typist
+from tests.support.form_walk import Page
 
 # People of the demonstration.
 ADMIN, CLERK, CHAIR, SECRETARY, TECHNICIAN = "QT01", "VP01", "HG001", "HG006", "KT01"

@@ -9,11 +9,11 @@ from hub.meeting import views
 from hub.meeting.base import HALL
 from hub.meeting.viewers import ViewerKind
 from portal.application import pages as portal_pages
-from tests.form_walk import Page, kind_of
 from tests.simulation.council import Council
 from tests.simulation.people import CITIZEN, DEPARTMENT
 from tests.simulation.routes import NOT_OPENED
 from tests.simulation.server import seed_secrets
+from tests.support.form_walk import Page, kind_of
 from tests.twins import case
 from tests.twins.lines import json_lines, lines_of
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from itertools import takewhile
 from typing import NamedTuple
 
-from tests.form_walk import kind_of
 from tests.simulation.marks import marks_in
+from tests.support.form_walk import kind_of
 from tests.twins.case import Case, Stays
 from tests.twins.crawl import Place, Shown
 from tests.twins.lines import HISTORY, STATUS

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 from lxml.html import HtmlElement
 
-from tests.form_walk import Page
+from tests.support.form_walk import Page
 
 STATUS, HISTORY = "answers ", "history: "
 INLINE = {"a", "abbr", "b", "bdi", "br", "code", "del", "em", "i", "input", "ins", "mark", "small"}

@@ -25,7 +25,7 @@ BUTTON = re.compile(rf"""["']({VERBS})(?:[-_:][a-z_-]*)?["'{{]""")
 def operations() -> frozenset[str]:
     """Return the routes, the hub's commands, and the buttons of forms that do several things.
 
-    A button is named by its folder and its verb, as in "office/opinions: withdraw".
+    A button is named by its folder and its verb, as in "office/decisions/opinions: withdraw".
     """
     posts = [page for page in (*office_pages(), *portal_pages()) if page.post]
     routes = [(page, found[1]) for page in posts if (found := ROUTE.search(page.path))]

@@ -30,9 +30,9 @@ def test_the_tests_that_stand_in_for_twins_exist():
 
 def test_an_operation_counts_only_if_it_was_sent():
     sent = ["/office/opinions/{form} /office/opinions/3 token=a act=withdraw", "AnnulVote"]
-    assert is_performed("office/opinions: withdraw", sent)
+    assert is_performed("office/decisions/opinions: withdraw", sent)
     assert is_performed("AnnulVote", sent)
-    assert not is_performed("office/opinions: delete", sent)
+    assert not is_performed("office/decisions/opinions: delete", sent)
     assert not is_performed("/office/opinions", sent)
 
 

@@ -12,7 +12,7 @@ const PANEL = "check";
 
 type MarkedText = readonly (readonly [text: string, marked: boolean])[];
 
-/** These come worded from office/library/draft_check/report.py. */
+/** These come worded from office/decisions/library/draft_check/report.py. */
 interface Entry {
   readonly title: string;
   readonly note: string;

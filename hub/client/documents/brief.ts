@@ -1,4 +1,4 @@
-/** An item's brief as /shelf/brief gives it. `office/item_briefs/shapes.py` is its twin. */
+/** An item's brief as /shelf/brief gives it. `office/home/item_briefs/shapes.py` is its twin. */
 
 /** A stretch of a text, and its mark. */
 export type Piece = readonly [text: string, mark: "" | "strong" | "removed" | "added"];

@@ -8,17 +8,17 @@ from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.letters.identity import key_of
+from office.casework.letters.importing import forms as letter_forms
+from office.casework.letters.importing.reader import LetterReader
+from office.casework.letters.importing.records import OldLetter, add_old_letter
+from office.casework.tasks.giving.bodies import Bodies
+from office.casework.tasks.importing import forms as task_forms
+from office.casework.tasks.importing.reader import TaskReader
+from office.casework.tasks.importing.records import OldTask, add_old_task
 from office.kit.changes import change
 from office.kit.imports.draft import ImportDraft
 from office.kit.imports.readers import FormReader
-from office.letters.identity import key_of
-from office.letters.importing import forms as letter_forms
-from office.letters.importing.reader import LetterReader
-from office.letters.importing.records import OldLetter, add_old_letter
-from office.tasks.giving.bodies import Bodies
-from office.tasks.importing import forms as task_forms
-from office.tasks.importing.reader import TaskReader
-from office.tasks.importing.records import OldTask, add_old_task
 
 LETTERS = """Số đơn;Ngày nhận;Họ tên;Phân loại;Nội dung;Cơ quan giải quyết;Ngày chuyển;Hạn trả lời
 41/ĐT;{start};Hồ Văn Tịnh;Kiến nghị;Đề nghị sửa cầu dân sinh thôn 4.;Sở Xây dựng;{start};{due}

@@ -4,15 +4,15 @@ from hub.clock import localtime
 from hub.meeting.state.host_state import BodyKind
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.calendars.rules import DAY, week_of
-from office.calendars.store import choose_audience, shared_entries
-from office.calendars.tables import lines
 from office.kit.calendar_entries import Audience
 from office.kit.changes import change
-from office.meetings.queries import list_bodies
-from office.publishing import editions
-from office.publishing.weeks.offers import draft_of, planned_weeks
-from office.publishing.weeks.public import WEEKS
+from office.planning.calendars.rules import DAY, week_of
+from office.planning.calendars.store import choose_audience, shared_entries
+from office.planning.calendars.tables import lines
+from office.public.publishing import editions
+from office.public.publishing.weeks.offers import draft_of, planned_weeks
+from office.public.publishing.weeks.public import WEEKS
+from office.sessions.meetings.queries import list_bodies
 
 # Days after this Monday, times, subject and place.
 LINES = (

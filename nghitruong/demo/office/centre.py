@@ -4,11 +4,11 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.centre.api_keys import keys
-from office.centre.milestones import remember
-from office.centre.periodic import snapshot, views
-from office.centre.periods import PROVINCE, Period
 from office.kit.changes import change
+from office.oversight.centre.api_keys import keys
+from office.oversight.centre.milestones import remember
+from office.oversight.centre.periodic import snapshot, views
+from office.oversight.centre.periods import PROVINCE, Period
 
 PROPOSAL = "Đề nghị Thường trực yêu cầu các cơ quan còn việc quá hạn báo cáo tại phiên họp tới."
 

@@ -7,12 +7,12 @@ from msgspec.structs import replace
 from hub.auth.service import MINUTE
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.citizen_inbox import operations
-from office.citizen_inbox.rules import TRACK_OF, Kind
-from office.feedback.intake import CITIZEN
+from office.casework.feedback.intake import CITIZEN
+from office.council.places.queries import commune_names
 from office.kit.changes import change
-from office.places.queries import commune_names
-from office.submissions import store
+from office.public.citizen_inbox import operations
+from office.public.citizen_inbox.rules import TRACK_OF, Kind
+from office.public.submissions import store
 
 SENT = {
     Kind.PETITION: store.Content(

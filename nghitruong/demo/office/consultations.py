@@ -16,23 +16,23 @@ from hub.web.users import Site
 from nghitruong.demo.office import documents, outcomes
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.texts import read_text
-from office.consultations import comments, drafts, operations, queries
-from office.consultations.outcomes import Outcomes
-from office.consultations.rules import Verdict
-from office.consultations.tables import comments as comment_table
-from office.consultations.tables import consultations
-from office.consultations.track import TRACK
-from office.documents.access import select_versions
-from office.documents.tables import VersionDetails, renditions
+from office.decisions.record.resolutions.text.extraction import extract_draft
+from office.decisions.record.resolutions.text.pieces import parse_blocks
 from office.kit.changes import Change, change
 from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.shortcuts import or_404
-from office.record.resolutions.text.extraction import extract_draft
-from office.record.resolutions.text.pieces import parse_blocks
-from office.submissions import store
+from office.public.consultations import comments, drafts, operations, queries
+from office.public.consultations.outcomes import Outcomes
+from office.public.consultations.rules import Verdict
+from office.public.consultations.tables import comments as comment_table
+from office.public.consultations.tables import consultations
+from office.public.consultations.track import TRACK
+from office.public.submissions import store
+from office.sessions.documents.access import select_versions
+from office.sessions.documents.tables import VersionDetails, renditions
 
 PAUSE = 5 * SECOND
 

@@ -6,11 +6,11 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.web.users import Site
-from office.convening import mail, queries
-from office.convening.rules import events_of, opening_of
-from office.convening.tables import replies
 from office.kit.changes import change
-from office.members.rules import roster_of
+from office.planning.convening import mail, queries
+from office.planning.convening.rules import events_of, opening_of
+from office.planning.convening.tables import replies
+from office.sessions.members.rules import roster_of
 
 CLERK = ActingUser("VP01", "")
 DETAILS = {"number": "128/GTT-HĐND", "place": "Hương Giang", "signer_post": "Chủ tịch", "note": ""}

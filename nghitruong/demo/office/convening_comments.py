@@ -4,7 +4,7 @@ from db.engine import write
 from hub.auth.service import DAY
 from hub.meeting.kinds import ItemKind
 from hub.web.users import Site
-from office.convening.comments.tables import comments
+from office.planning.convening.comments.tables import comments
 
 WRITTEN = {
     "HG017": "Đề nghị ghi rõ nguồn kinh phí và cơ quan chịu trách nhiệm cho từng nhiệm vụ.",

@@ -3,14 +3,14 @@
 from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.web.users import Site
-from office.delegate_messages import operations, queries
-from office.delegate_messages.rules import TRACK
-from office.feedback.intake import CITIZEN
+from office.casework.feedback.intake import CITIZEN
 from office.kit.changes import change
 from office.kit.shortcuts import or_404
-from office.members.rules import Delegate, roster_of
-from office.publishing.sessions.public import delegate_key
-from office.submissions import store
+from office.public.delegate_messages import operations, queries
+from office.public.delegate_messages.rules import TRACK
+from office.public.publishing.sessions.public import delegate_key
+from office.public.submissions import store
+from office.sessions.members.rules import Delegate, roster_of
 
 ANSWER = "Tôi đã làm việc với Điện lực. Trạm biến áp mới sẽ đóng điện trước Tết."
 # Days ago, the sender, the text and the answer.

@@ -7,9 +7,13 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.settings import Settings
 from hub.web.users import Site
-from office.delegation.bills.register import BILLS
-from office.delegation.bills.tables import comments
-from office.delegation.forms import TITLES
+from office.administration.delegation.bills.register import BILLS
+from office.administration.delegation.bills.tables import comments
+from office.administration.delegation.forms import TITLES
+from office.casework.letters import store as letters
+from office.casework.letters.identity import Writer
+from office.casework.petitions import store as petitions
+from office.casework.petitions.meetings import store as meetings
 from office.kit.changes import Change, change
 from office.kit.council.workspace import (
     DELEGATION_WORK,
@@ -21,11 +25,7 @@ from office.kit.rights.tables import post, unit
 from office.kit.workspaces import (
     delegation_unit,
 )
-from office.letters import store as letters
-from office.letters.identity import Writer
-from office.petitions import store as petitions
-from office.petitions.meetings import store as meetings
-from office.supervision.tables import supervisions
+from office.oversight.supervision.tables import supervisions
 
 CLERK = ActingUser("VP01", "")
 NAME = "Đoàn ĐBQH"

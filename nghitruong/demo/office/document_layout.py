@@ -6,8 +6,8 @@ from itertools import groupby
 
 from hub.catalogue import text
 from nghitruong.demo.office.document_samples import Sample
-from office.documents.rules import Kind
 from office.kit.pdf import SERIF, A4PdfWriter
+from office.sessions.documents.rules import Kind
 
 LEFT, TOP, WIDTH, AUTHOR = 30, 22, 163, 66  # millimetres
 SIZE, LINE = 12.5, 7

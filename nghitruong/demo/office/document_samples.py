@@ -7,7 +7,7 @@ from functools import cache
 import msgspec
 
 from nghitruong.demo.texts import read_text
-from office.documents.rules import Kind
+from office.sessions.documents.rules import Kind
 
 
 class Sample(msgspec.Struct, frozen=True, kw_only=True):

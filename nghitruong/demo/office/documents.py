@@ -13,21 +13,21 @@ from hub.auth.audit import ActingUser
 from hub.meeting.base import SECOND
 from hub.web.users import Site
 from nghitruong.demo.office.document_samples import Sample, samples
-from office.documents.access import select_versions
-from office.documents.intake.agenda import points_of, store_agenda
-from office.documents.intake.archives import Piece
-from office.documents.intake.operations import Delivery, admit
-from office.documents.intake.tables import Stage, arrivals
-from office.documents.operations import Facts, add_document, add_version, issue
-from office.documents.rules import State
-from office.documents.tables import documents, openings, renditions, versions
-from office.item_briefs.operations import link_petition
+from office.casework.petitions.tables import petitions
+from office.home.item_briefs.operations import link_petition
 from office.kit.changes import Change, change
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
-from office.petitions.tables import petitions
+from office.sessions.documents.access import select_versions
+from office.sessions.documents.intake.agenda import points_of, store_agenda
+from office.sessions.documents.intake.archives import Piece
+from office.sessions.documents.intake.operations import Delivery, admit
+from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.operations import Facts, add_document, add_version, issue
+from office.sessions.documents.rules import State
+from office.sessions.documents.tables import documents, openings, renditions, versions
 
 CLERK = ActingUser("VP01", "")
 PAUSE = 4 * SECOND  # the hub, its screens and the simulated delegates start first

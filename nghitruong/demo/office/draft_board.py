@@ -7,13 +7,13 @@ from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.resolution_life import PROPOSAL
 from nghitruong.demo.texts import read_text
-from office.draft_board import operations
-from office.draft_board.agenda import take_items
-from office.draft_board.rules import Kind
 from office.kit.changes import change
-from office.session.importing.appraisers import save_appraisers
-from office.session.reading import read_session
-from office.session.reading.commands import plan_of
+from office.oversight.draft_board import operations
+from office.oversight.draft_board.agenda import take_items
+from office.oversight.draft_board.rules import Kind
+from office.sessions.session.importing.appraisers import save_appraisers
+from office.sessions.session.reading import read_session
+from office.sessions.session.reading.commands import plan_of
 
 ITEMS = ("i38", "i44", "i47")
 

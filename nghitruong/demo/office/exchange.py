@@ -14,12 +14,6 @@ from hub.clock import localtime, machine_time
 from hub.meeting.base import SECOND
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.exchange import operations
-from office.exchange.axis_list import FETCH
-from office.exchange.edxml.messages import Attachment, Document, document_id
-from office.exchange.organs.slice import ORGANS
-from office.exchange.rounds import keep_raw
-from office.exchange.simulator.bodies import DEMO_COUNCIL, PLAYED
 from office.kit.changes import change
 from office.kit.database.records import fetch_one
 from office.kit.files.attachments import attach
@@ -30,13 +24,19 @@ from office.kit.processes import make_file
 from office.kit.register import register_slice
 from office.kit.registry import implementations_of
 from office.kit.slice import Area
-from office.official.document import Official, Paragraph, Signer
-from office.official.files import official_pdf, place_of
-from office.outgoing.recipients import add_recipients
-from office.outgoing.series import LETTER, NORMATIVE, RESOLUTION, Allotment
-from office.outgoing.tables import OutgoingPaper, outgoing
-from office.signing.child_tasks import Occasion, sign_pdf
-from office.signing.stamps import Holder, issuing_stamps
+from office.papers.exchange import operations
+from office.papers.exchange.axis_list import FETCH
+from office.papers.exchange.edxml.messages import Attachment, Document, document_id
+from office.papers.exchange.organs.slice import ORGANS
+from office.papers.exchange.rounds import keep_raw
+from office.papers.exchange.simulator.bodies import DEMO_COUNCIL, PLAYED
+from office.papers.outgoing.recipients import add_recipients
+from office.papers.outgoing.series import LETTER, NORMATIVE, RESOLUTION, Allotment
+from office.papers.outgoing.tables import OutgoingPaper, outgoing
+from office.papers.signing.child_tasks import Occasion, sign_pdf
+from office.papers.signing.stamps import Holder, issuing_stamps
+from office.text.official.document import Official, Paragraph, Signer
+from office.text.official.files import official_pdf, place_of
 
 AFTER = 20 * SECOND  # the hall's screens and documents come first
 
@@ -49,9 +49,9 @@ def add_demo_post(site: Site) -> None:
 
 
 def _post(job: Job) -> None:
-    from office.exchange.edxml.writer import serialize_message
-    from office.exchange.simulator.signer import with_signature
-    from office.signing.keys.file import trial_key
+    from office.papers.exchange.edxml.writer import serialize_message
+    from office.papers.exchange.simulator.signer import with_signature
+    from office.papers.signing.keys.file import trial_key
 
     if job.settings.exchange_organ_id != DEMO_COUNCIL.id:
         return
@@ -122,7 +122,7 @@ def _paper(job: Job, kind: str, body: str, capacity: str, payload: dict[str, Any
 
 
 def _sealed(job: Job, paper: Official, allotment: Allotment) -> bytes:
-    from office.signing.keys.file import trial_key
+    from office.papers.signing.keys.file import trial_key
 
     occasion = Occasion(Holder(paper.council, trial=True), job.now, job.settings)
     pdf, stamps = make_file(official_pdf, paper), issuing_stamps(allotment, b"")

@@ -13,14 +13,14 @@ from nghitruong.demo.office.feedback_past import add_past, centre_of
 from nghitruong.demo.office.feedback_pictures import picture
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import ASSISTANT
-from office.feedback import additions, answers, dispatch, identity, store, switches
-from office.feedback.intake import CITIZEN, Report, add_photos, receive
-from office.feedback.tables import photos
+from office.casework.feedback import additions, answers, dispatch, identity, store, switches
+from office.casework.feedback.intake import CITIZEN, Report, add_photos, receive
+from office.casework.feedback.tables import photos
+from office.casework.petitions.directory import Directory
+from office.council.places.tables import communes
 from office.kit.changes import Change, change
 from office.kit.files.content import save_file
 from office.kit.rights.bodies import Body
-from office.petitions.directory import Directory
-from office.places.tables import communes
 
 Line = dict[str, str]
 HOME = "Ưu Lộc"

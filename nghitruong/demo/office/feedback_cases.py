@@ -8,13 +8,13 @@ from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.petitions_evaluation import COMMUNE
 from nghitruong.demo.office.registers import CLERK
-from office.assignments.links import Action
-from office.feedback import answers
-from office.feedback.answer_links import LINKS
-from office.feedback.cases import proof
-from office.feedback.cases.review_views import OFFICIAL_LANGUAGE
-from office.feedback.rules import State
-from office.feedback.tables import cases
+from office.casework.assignments.links import Action
+from office.casework.feedback import answers
+from office.casework.feedback.answer_links import LINKS
+from office.casework.feedback.cases import proof
+from office.casework.feedback.cases.review_views import OFFICIAL_LANGUAGE
+from office.casework.feedback.rules import State
+from office.casework.feedback.tables import cases
 from office.kit.changes import change
 
 SENT = "Đã đặt tấm đan tạm và rào chắn quanh miệng cống."

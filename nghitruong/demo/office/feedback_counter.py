@@ -5,13 +5,13 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.petitions_evaluation import COMMUNE
-from office.feedback import identity
-from office.feedback.counter import slips
-from office.feedback.counter.tables import codes
-from office.feedback.intake import Report, receive
-from office.feedback.rules import Channel
+from office.casework.feedback import identity
+from office.casework.feedback.counter import slips
+from office.casework.feedback.counter.tables import codes
+from office.casework.feedback.intake import Report, receive
+from office.casework.feedback.rules import Channel
+from office.casework.petitions.directory import Directory
 from office.kit.changes import change
-from office.petitions.directory import Directory
 
 SAID = "Cụ nói cột điện đầu ngõ nghiêng hẳn về phía nhà dân từ sau cơn bão."
 

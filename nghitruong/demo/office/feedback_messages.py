@@ -3,9 +3,9 @@
 from sqlalchemy import select
 
 from hub.web.users import Site
-from office.feedback.links import link_url
-from office.feedback.rules import State
-from office.feedback.tables import Reporter, cases, reporters
+from office.casework.feedback.links import link_url
+from office.casework.feedback.rules import State
+from office.casework.feedback.tables import Reporter, cases, reporters
 
 
 def link_to_judge(site: Site) -> str:

@@ -8,14 +8,14 @@ from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.web.users import Site
-from office.feedback.old_cases.lookup import NameLookup
-from office.feedback.old_cases.old_case import OldCase
-from office.feedback.old_cases.operations import store
-from office.feedback.old_cases.parser import CaseReader
-from office.feedback.old_cases.schema import RowForm, schema
+from office.casework.feedback.old_cases.lookup import NameLookup
+from office.casework.feedback.old_cases.old_case import OldCase
+from office.casework.feedback.old_cases.operations import store
+from office.casework.feedback.old_cases.parser import CaseReader
+from office.casework.feedback.old_cases.schema import RowForm, schema
+from office.casework.petitions.directory import Directory
 from office.kit.changes import change
 from office.kit.imports.draft import ImportDraft
-from office.petitions.directory import Directory
 
 AGO = timedelta(days=800)  # before every period that the command centre compares
 FILE = """Mã;Ngày gửi;Nội dung;Lĩnh vực;Vĩ độ;Kinh độ;Trạng thái;Ngày đóng

@@ -7,16 +7,16 @@ from typing import Any
 from sqlalchemy import Connection, select
 
 from hub.auth import service
-from office.feedback import store
-from office.feedback.deadlines import CaseDeadlines
-from office.feedback.intake import new_case, new_code
-from office.feedback.rules import Channel, State, Step, Verdict
-from office.feedback.tables import cases
+from office.casework.feedback import store
+from office.casework.feedback.deadlines import CaseDeadlines
+from office.casework.feedback.intake import new_case, new_code
+from office.casework.feedback.rules import Channel, State, Step, Verdict
+from office.casework.feedback.tables import cases
+from office.council.maps.shapes import Point
+from office.council.places.tables import KINDS, communes
 from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
-from office.maps.shapes import Point
-from office.places.tables import KINDS, communes
 
 DAY = timedelta(days=1)
 FIRST_AGO, LAST_AGO = 430, 10  # one report a day

@@ -4,10 +4,10 @@ from sqlalchemy import select
 
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.feedback import identity
-from office.feedback.intake import CITIZEN, Report, receive
-from office.feedback.rules import State
-from office.feedback.tables import cases, limits
+from office.casework.feedback import identity
+from office.casework.feedback.intake import CITIZEN, Report, receive
+from office.casework.feedback.rules import State
+from office.casework.feedback.tables import cases, limits
 from office.kit.changes import change
 
 SAID = {

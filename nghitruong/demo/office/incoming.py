@@ -7,10 +7,10 @@ from pathlib import Path
 from hub.auth import accounts
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK, days_ago
-from office.incoming import book
-from office.incoming.book import assign
 from office.kit.changes import change
 from office.kit.rights import Actor
+from office.papers.incoming import book
+from office.papers.incoming.book import assign
 
 LAST_ON_PAPER = "4210"
 

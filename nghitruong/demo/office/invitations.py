@@ -5,11 +5,11 @@ from datetime import date
 from hub.auth.audit import ActingUser
 from hub.web.users import Site
 from nghitruong.demo.office.meetings import CLERK, read_meeting
-from office.invitations.notifications import announce
-from office.invitations.queries import get_announcement, invitations_to
-from office.invitations.rules import Holidays, Repeat, Reply
-from office.invitations.tables import announcements, invitations
 from office.kit.changes import change
+from office.planning.invitations.notifications import announce
+from office.planning.invitations.queries import get_announcement, invitations_to
+from office.planning.invitations.rules import Holidays, Repeat, Reply
+from office.planning.invitations.tables import announcements, invitations
 
 REPLIES = ((Reply.ACCEPTED, ""), (Reply.ACCEPTED, ""), (Reply.DECLINED, "Đi công tác"))
 

@@ -4,12 +4,12 @@ from sqlalchemy import select
 
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.tables import petitions
 from office.kit.changes import change
 from office.kit.jobs import enqueue
-from office.ledger.suggestions import Link
-from office.ledger.sync import FOLLOW
-from office.ledger.tables import links
-from office.petitions.tables import petitions
+from office.oversight.ledger.suggestions import Link
+from office.oversight.ledger.sync import FOLLOW
+from office.oversight.ledger.tables import links
 
 # A question's topic, and how its petitions begin. The newest ones are left for the visitor to tie.
 TAKEN_UP = {

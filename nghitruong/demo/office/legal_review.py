@@ -4,15 +4,15 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import COMMITTEES
+from office.decisions.library.adding import add_act
+from office.decisions.library.reading.acts import read_act
+from office.decisions.library.review import confirm_acts, confirm_relations
+from office.decisions.record.life.tables import links
 from office.kit.changes import change
-from office.legal_review.acts import act_id
-from office.legal_review.operations import save_finding
-from office.legal_review.rules import Verdict
-from office.library.adding import add_act
-from office.library.reading.acts import read_act
-from office.library.review import confirm_acts, confirm_relations
-from office.outgoing.series import issuing_units
-from office.record.life.tables import links
+from office.oversight.legal_review.acts import act_id
+from office.oversight.legal_review.operations import save_finding
+from office.oversight.legal_review.rules import Verdict
+from office.papers.outgoing.series import issuing_units
 
 FILE = "uu-loc-quy-thien-tai.txt"
 PASSAGE = "Điều 2. Mỗi hộ gia đình nộp 200.000 đồng mỗi năm vào quỹ khắc phục thiên tai của xã."

@@ -13,16 +13,16 @@ from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.letters import operations, scans
+from office.casework.letters.identity import Identities, Writer
+from office.casework.letters.rules import Act
+from office.casework.letters.store import NewLetter, get_letter, receive
+from office.casework.letters.tables import permits, steps
 from office.kit.changes import Change, change
-from office.letters import operations, scans
-from office.letters.identity import Identities, Writer
-from office.letters.rules import Act
-from office.letters.store import NewLetter, get_letter, receive
-from office.letters.tables import permits, steps
-from office.outgoing import operations as outgoing
-from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
-from office.outgoing.series import next_number
-from office.outgoing.tables import outgoing as papers
+from office.papers.outgoing import operations as outgoing
+from office.papers.outgoing.recipients import Delivery, deliveries_of, note_delivery
+from office.papers.outgoing.series import next_number
+from office.papers.outgoing.tables import outgoing as papers
 
 ADMINISTRATOR, SENIOR = ActingUser("QT01", ""), ActingUser("VP02", "")
 

@@ -12,12 +12,12 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from hub.settings import Settings
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.deadlines.calculator import Deadlines
+from office.casework.letters.reception import operations, schedule
+from office.casework.letters.reception.rules import Repeat, Result, State, recurring
+from office.casework.letters.reception.tables import visits
+from office.council.deadlines.calculator import Deadlines
 from office.kit.changes import Change, change
-from office.letters.reception import operations, schedule
-from office.letters.reception.rules import Repeat, Result, State, recurring
-from office.letters.reception.tables import visits
-from office.members.rules import roster_of
+from office.sessions.members.rules import roster_of
 
 DAY = timedelta(days=1)
 USUAL = {"starts": "07:30", "ends": "11:30", "kind": "regular", "note": ""}

@@ -9,12 +9,12 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.portal import set_demo_look
 from nghitruong.demo.office.registers import CLERK
+from office.decisions.library.adding import add_act
+from office.decisions.library.reading.acts import read_act
+from office.decisions.library.reading.paragraphs import paragraphs_of
+from office.decisions.library.review import confirm_acts, confirm_relation, confirm_relations
+from office.decisions.record.life.tables import links
 from office.kit.changes import Change, change
-from office.library.adding import add_act
-from office.library.reading.acts import read_act
-from office.library.reading.paragraphs import paragraphs_of
-from office.library.review import confirm_acts, confirm_relation, confirm_relations
-from office.record.life.tables import links
 
 
 class DemoAct(Struct, frozen=True):

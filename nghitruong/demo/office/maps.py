@@ -12,14 +12,14 @@ from nghitruong.demo.office.feedback_past import centre_of
 from nghitruong.demo.office.maps_tiles import AREA, LINE, POINT, Feature, archive_of
 from nghitruong.demo.office.maps_villages import names_in
 from nghitruong.demo.office.registers import CLERK
+from office.council.maps.shapes import Position
+from office.council.maps.uploads import Arrival
+from office.council.places.queries import gazetteer
+from office.council.places.rules import Commune
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.files.file_types import detect_type
 from office.kit.jobs import Job, JobKind, enqueue
-from office.maps.shapes import Position
-from office.maps.uploads import Arrival
-from office.places.queries import gazetteer
-from office.places.rules import Commune
 
 # Half the distances of `centre_of`, and how far a corner reaches into the next row.
 ACROSS, DOWN, TIP = 0.0235, 0.0225, 0.006

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from office.maps.shapes import Position, box_of
-from office.maps.tiles import tile_at, tiles_over
+from office.council.maps.shapes import Position, box_of
+from office.council.maps.tiles import tile_at, tiles_over
 
 POINT, LINE, AREA = 1, 2, 3
 EXTENT = 4096

@@ -3,11 +3,11 @@
 from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.registers import CLERK
+from office.council.maps.tables import villages
+from office.council.places.queries import gazetteer
+from office.council.places.rules import Commune
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
-from office.maps.tables import villages
-from office.places.queries import gazetteer
-from office.places.rules import Commune
 
 NAMES = ("Thượng", "Hạ", "Đoài", "Cầu Ngói", "Gò Mít", "Bàu Sen", "Chợ Mai")
 

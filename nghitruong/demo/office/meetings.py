@@ -18,9 +18,9 @@ from hub.meeting.state.host_state import BodyKind, MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from nghitruong.demo.office.roster import STANDING
-from office.meetings.operations import SITTING, plan_meeting
-from office.meetings.queries import list_bodies
-from office.meetings.rules import Guest, MeetingDraft
+from office.sessions.meetings.operations import SITTING, plan_meeting
+from office.sessions.meetings.queries import list_bodies
+from office.sessions.meetings.rules import Guest, MeetingDraft
 
 CLERK = "VP01"
 MINUTE = 60 * SECOND

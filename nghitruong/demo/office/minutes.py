@@ -3,15 +3,15 @@
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.web.users import Site
+from office.decisions.record.loader import account_in
+from office.decisions.record.minutes import operations
+from office.decisions.record.minutes.operations import LineEdit
+from office.decisions.record.minutes.queries import minutes_of
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
-from office.official.document import Paragraph
-from office.paperwork.signers import secretaries
-from office.record.loader import account_in
-from office.record.minutes import operations
-from office.record.minutes.operations import LineEdit
-from office.record.minutes.queries import minutes_of
+from office.papers.paperwork.signers import secretaries
+from office.text.official.document import Paragraph
 
 ADDED = (
     ("speech:", "Đại biểu đề nghị làm rõ nguồn vốn.", "Ghi theo ý, đại biểu đã xem và đồng ý."),

@@ -4,12 +4,12 @@ from hub.web.users import Site
 from nghitruong.demo.office.feedback_pictures import picture
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
-from office.news import markup, operations
-from office.news.photos import resize, save_photo
-from office.news.public import NEWS, PAGES
-from office.news.queries import get_draft
-from office.news.ready_pages import READY_PAGES, ready_page
-from office.news.tables import State
+from office.public.news import markup, operations
+from office.public.news.photos import resize, save_photo
+from office.public.news.public import NEWS, PAGES
+from office.public.news.queries import get_draft
+from office.public.news.ready_pages import READY_PAGES, ready_page
+from office.public.news.tables import State
 
 AUTHOR = "VP02"
 PUBLISHED = (

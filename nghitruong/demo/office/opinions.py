@@ -9,9 +9,9 @@ from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.base import SECOND
 from hub.web.users import Site
+from office.decisions.opinions.tables import answers, forms
 from office.kit.changes import change
-from office.members.rules import roster_of
-from office.opinions.tables import answers, forms
+from office.sessions.members.rules import roster_of
 
 TOPICS = [
     "Quản lý, sử dụng đất công sau sắp xếp đơn vị hành chính",

@@ -17,35 +17,35 @@ from nghitruong.demo.office.outcomes_additions import (
     prove,
 )
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.tables import answers
+from office.casework.tasks import reports
+from office.casework.tasks.rules import Status
+from office.casework.tasks.tables import tasks
+from office.decisions.record.resolutions.store import find_resolution, subject_of
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rights.bodies import Body
-from office.official.document import Official
-from office.official.files import official_pdf
-from office.outgoing import operations
-from office.outgoing.series import next_number
-from office.petitions.tables import answers
-from office.privacy.detection import flagged_kinds
-from office.publishing.conclusions import offers as conclusions
-from office.publishing.conclusions.public import CONCLUSIONS
-from office.publishing.editions import publish
-from office.publishing.petitions import drafts as petitions
-from office.publishing.petitions.offers import draft_of as petition_draft
-from office.publishing.petitions.shapes import PETITIONS
-from office.publishing.promises import drafts as promises
-from office.publishing.promises.offers import draft_of as promise_draft
-from office.publishing.promises.shapes import PROMISES
-from office.publishing.resolutions import drafts as resolutions
-from office.publishing.resolutions.offers import draft_of as resolution_draft
-from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.resolutions.store import find_resolution, subject_of
-from office.signing.operations import Signing
-from office.tasks import reports
-from office.tasks.rules import Status
-from office.tasks.tables import tasks
+from office.papers.outgoing import operations
+from office.papers.outgoing.series import next_number
+from office.papers.signing.operations import Signing
+from office.public.publishing.conclusions import offers as conclusions
+from office.public.publishing.conclusions.public import CONCLUSIONS
+from office.public.publishing.editions import publish
+from office.public.publishing.petitions import drafts as petitions
+from office.public.publishing.petitions.offers import draft_of as petition_draft
+from office.public.publishing.petitions.shapes import PETITIONS
+from office.public.publishing.promises import drafts as promises
+from office.public.publishing.promises.offers import draft_of as promise_draft
+from office.public.publishing.promises.shapes import PROMISES
+from office.public.publishing.resolutions import drafts as resolutions
+from office.public.publishing.resolutions.offers import draft_of as resolution_draft
+from office.public.publishing.resolutions.shapes import RESOLUTIONS
+from office.text.official.document import Official
+from office.text.official.files import official_pdf
+from office.text.privacy.detection import flagged_kinds
 
 ITEM = giving.ARTICLE.partition(":")[0]  # the resolution that has tasks
 REPORTS = {  # by how a task's title begins

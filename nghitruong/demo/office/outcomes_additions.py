@@ -9,18 +9,18 @@ from sqlalchemy import Connection, Table, select
 
 from nghitruong.demo.office.feedback_pictures import picture
 from nghitruong.demo.office.portal import LOOK
+from office.casework.tasks.tables import reports
+from office.decisions.record.resolutions.effect import Effects
 from office.kit.changes import Change
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.files.evidence import Evidence
 from office.kit.jobs import Job
-from office.official.document import Official, Paragraph
-from office.official.files import official_pdf
-from office.publishing.outcomes.tables import english_titles, guidance, proofs, wordings
-from office.publishing.resolutions.amended import as_typed, propose_amended_text
-from office.publishing.resolutions.library_texts import load_blocks
-from office.record.resolutions.effect import Effects
-from office.tasks.tables import reports
+from office.public.publishing.outcomes.tables import english_titles, guidance, proofs, wordings
+from office.public.publishing.resolutions.amended import as_typed, propose_amended_text
+from office.public.publishing.resolutions.library_texts import load_blocks
+from office.text.official.document import Official, Paragraph
+from office.text.official.files import official_pdf
 
 Files = list[tuple[str, str, str]]  # digest, name in the office, title in public
 

@@ -8,10 +8,10 @@ from typing import Any
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK, days_ago
 from office.kit.changes import Change, change
-from office.outgoing import operations
-from office.outgoing.numbers import continue_series_from
-from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
-from office.outgoing.series import next_number
+from office.papers.outgoing import operations
+from office.papers.outgoing.numbers import continue_series_from
+from office.papers.outgoing.recipients import Delivery, deliveries_of, note_delivery
+from office.papers.outgoing.series import next_number
 
 
 def add_demo_papers(site: Site) -> None:

@@ -8,16 +8,16 @@ from typing import Any
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.deadlines.calculator import Deadlines
+from office.casework.petitions import store
+from office.casework.petitions.directory import Directory
+from office.casework.petitions.likeness.jobs import sweep
+from office.casework.petitions.rules import Level, Result, Source, State, deadline_code
+from office.casework.petitions.tables import answers
+from office.casework.petitions.usual_fields import store_usual_fields, usual_fields
+from office.council.deadlines.calculator import Deadlines
 from office.kit.changes import Change, change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
-from office.petitions import store
-from office.petitions.directory import Directory
-from office.petitions.likeness.jobs import sweep
-from office.petitions.rules import Level, Result, Source, State, deadline_code
-from office.petitions.tables import answers
-from office.petitions.usual_fields import store_usual_fields, usual_fields
 
 Line = dict[str, str]
 DAY = timedelta(days=1)

@@ -10,15 +10,15 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import ADMINISTRATOR
+from office.casework.petitions import store
+from office.casework.petitions.evaluation import voters
+from office.casework.petitions.evaluation.places import places_of
+from office.casework.petitions.rules import Confirmation, Result
+from office.casework.petitions.tables import Petition, petitions
+from office.council.units.appointments import POST, appoint
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.rights.tables import unit
-from office.petitions import store
-from office.petitions.evaluation import voters
-from office.petitions.evaluation.places import places_of
-from office.petitions.rules import Confirmation, Result
-from office.petitions.tables import Petition, petitions
-from office.units.appointments import POST, appoint
 
 COMMUNE = accounts.NewAccount(person="uuloc.hanh", name="Lê Thị Mỹ Hạnh")
 HEARD = {

@@ -10,13 +10,13 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions import store as petition_records
+from office.casework.petitions.meetings import inviting, store
+from office.casework.petitions.meetings.rules import Stage
+from office.casework.petitions.tables import petitions
+from office.council.places.queries import gazetteer
+from office.council.places.rules import Commune
 from office.kit.changes import Change, change
-from office.petitions import store as petition_records
-from office.petitions.meetings import inviting, store
-from office.petitions.meetings.rules import Stage
-from office.petitions.tables import petitions
-from office.places.queries import gazetteer
-from office.places.rules import Commune
 
 SURE, ASKED = Stage.CONFIRMED, Stage.PLANNED
 # Days from today, hour, commune and stage: whatever the weekday, the week shows several.

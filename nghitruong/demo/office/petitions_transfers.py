@@ -7,16 +7,16 @@ from sqlalchemy import select
 
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions import store
+from office.casework.petitions.rules import State
+from office.casework.petitions.sending.batches import Kind
+from office.casework.petitions.sending.operations import SERIES, note_letter
+from office.casework.petitions.tables import Petition, petitions
+from office.council.units.addresses import remember_address
 from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
-from office.outgoing import operations
-from office.paperwork.drafts import say
-from office.petitions import store
-from office.petitions.rules import State
-from office.petitions.sending.batches import Kind
-from office.petitions.sending.operations import SERIES, note_letter
-from office.petitions.tables import Petition, petitions
-from office.units.addresses import remember_address
+from office.papers.outgoing import operations
+from office.papers.paperwork.drafts import say
 
 
 def add_demo_letters(site: Site) -> None:

@@ -6,9 +6,9 @@ from pathlib import Path
 
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.council.places.tables import communes
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
-from office.places.tables import communes
 
 PRESENT = {"first_day": date(2025, 7, 1), "last_day": None}
 PAST = {"first_day": None, "last_day": date(2025, 6, 30)}

@@ -5,9 +5,9 @@ from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.council import store
-from office.publishing import editions
-from office.publishing.meetings.offers import draft_of, planned_meetings
-from office.publishing.meetings.public import MEETINGS
+from office.public.publishing import editions
+from office.public.publishing.meetings.offers import draft_of, planned_meetings
+from office.public.publishing.meetings.public import MEETINGS
 
 LOOK = {
     "level": "province",

@@ -13,18 +13,23 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
 from hub.web.users import Site
 from nghitruong.demo.office.meetings import CLERK, demo_meeting
+from office.decisions.record.loader import strictly_open_account
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, enqueue
-from office.official.files import MAKERS
-from office.outgoing.operations import issue_scan, number_on_paper
-from office.outgoing.series import next_number
-from office.paperwork.submitting import Typeset
-from office.proceedings.appraisals import AppraisalTarget, set_target
-from office.proceedings.drafts import MeetingPaperDraft, load_draft, save_line, submit_draft
-from office.proceedings.papers import TYPES, Kind, MeetingPaperKey
-from office.proceedings.tables import surveys
-from office.record.loader import strictly_open_account
+from office.oversight.proceedings.appraisals import AppraisalTarget, set_target
+from office.oversight.proceedings.drafts import (
+    MeetingPaperDraft,
+    load_draft,
+    save_line,
+    submit_draft,
+)
+from office.oversight.proceedings.papers import TYPES, Kind, MeetingPaperKey
+from office.oversight.proceedings.tables import surveys
+from office.papers.outgoing.operations import issue_scan, number_on_paper
+from office.papers.outgoing.series import next_number
+from office.papers.paperwork.submitting import Typeset
+from office.text.official.files import MAKERS
 
 BY = ActingUser(CLERK, "")
 WRONG_VENUE = "Địa điểm: Phòng họp số 2."

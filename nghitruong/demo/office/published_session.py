@@ -11,16 +11,16 @@ from hub.meeting.base import SECOND
 from hub.web.users import Site
 from nghitruong.demo.office.documents import CLERK, MAKE
 from nghitruong.demo.office.transcripts import add_made_up_text
+from office.decisions.record.loader import account_in
+from office.decisions.record.transcripts.speeches import speeches_of
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.publishing.editions import release, versions
-from office.publishing.sessions.choices import Choice, on_offer
-from office.publishing.sessions.jobs import prepare_session
-from office.publishing.sessions.public import SESSIONS
-from office.record.loader import account_in
-from office.record.transcripts.speeches import speeches_of
+from office.public.publishing.editions import release, versions
+from office.public.publishing.sessions.choices import Choice, on_offer
+from office.public.publishing.sessions.jobs import prepare_session
+from office.public.publishing.sessions.public import SESSIONS
 
 PAUSE = 3 * SECOND  # the hub and its screens start first
 

@@ -3,9 +3,9 @@
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
-from office.paperwork.store import store_text
-from office.questioning_plan.resolution import assessment_subject
-from office.questioning_plan.tables import proposals
+from office.oversight.questioning_plan.resolution import assessment_subject
+from office.oversight.questioning_plan.tables import proposals
+from office.papers.paperwork.store import store_text
 
 PROPOSALS = {
     "Ban Kinh tế - Ngân sách": "Vốn đầu tư công giải ngân chậm; Giám đốc Sở Tài chính trả lời",

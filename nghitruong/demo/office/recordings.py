@@ -3,8 +3,8 @@
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HUB_ACTOR
 from hub.web.users import Site
+from office.decisions.record.recordings.tables import periods
 from office.kit.changes import change
-from office.record.recordings.tables import periods
 
 
 def set_demo_period(site: Site) -> None:

@@ -7,11 +7,11 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.decisions.record.life.operations import mark
+from office.decisions.record.life.rules import BASED_ON, Stage, entered_key
+from office.decisions.record.life.tables import entered, links
 from office.kit.changes import Change, change
-from office.record.life.operations import mark
-from office.record.life.rules import BASED_ON, Stage, entered_key
-from office.record.life.tables import entered, links
-from office.supervision.tables import supervisions
+from office.oversight.supervision.tables import supervisions
 
 DAY = timedelta(days=1)
 AID = "Quy định mức hỗ trợ khôi phục sản xuất nông nghiệp sau thiên tai"

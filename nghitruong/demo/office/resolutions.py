@@ -10,23 +10,23 @@ from hub.meeting.base import SECOND
 from hub.meeting.people import Role
 from hub.web.users import Site
 from nghitruong.demo.texts import read_text
-from office.kit.changes import Change, change
-from office.kit.jobs import Job, JobKind, enqueue
-from office.kit.jobs.args import SessionArgs
-from office.kit.jobs.queue import queue_time
-from office.outgoing.operations import State, give_back
-from office.record.resolutions.store import (
+from office.decisions.record.resolutions.store import (
     get_or_create_resolution,
     resolutions_by_item,
     store_text,
     store_typed_draft,
 )
-from office.record.resolutions.submission import submit_items
-from office.record.resolutions.sync import account_of, follow
-from office.record.resolutions.tables import relations
-from office.record.resolutions.text.final_text import Edit
-from office.record.resolutions.text.pieces import parse_blocks
-from office.record.resolutions.voted_draft import VotedDraft
+from office.decisions.record.resolutions.submission import submit_items
+from office.decisions.record.resolutions.sync import account_of, follow
+from office.decisions.record.resolutions.tables import relations
+from office.decisions.record.resolutions.text.final_text import Edit
+from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.voted_draft import VotedDraft
+from office.kit.changes import Change, change
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.args import SessionArgs
+from office.kit.jobs.queue import queue_time
+from office.papers.outgoing.operations import State, give_back
 
 PAUSE = 3 * SECOND  # the hub and its screens start first
 

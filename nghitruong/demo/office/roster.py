@@ -3,14 +3,14 @@
 from datetime import date, timedelta
 
 from hub.meeting.state.meeting import Meeting
+from office.council.roster.operations import ONE_DAY, begin_term, get_or_create_unit
+from office.council.roster.rules import DETAILS, parse_term
+from office.council.roster.tables import details, mandates, phones
 from office.kit.changes import Change
 from office.kit.notices.tables import mailbox
 from office.kit.rights.tables import post, suspension
-from office.roster.operations import ONE_DAY, begin_term, get_or_create_unit
-from office.roster.rules import DETAILS, parse_term
-from office.roster.tables import details, mandates, phones
-from office.session.membership.plans import plan_of_meeting
-from office.session.membership.rules import merge_list
+from office.sessions.session.membership.plans import plan_of_meeting
+from office.sessions.session.membership.rules import merge_list
 
 STANDING = "Thường trực HĐND tỉnh"
 LEAVER, LEAVER_NAME = "HG900", "Lương Thế Kiệt"

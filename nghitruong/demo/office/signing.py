@@ -8,11 +8,11 @@ from hub.web.users import Site
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.rendering import paper_mark
-from office.official.document import Official, Paragraph, Signer
-from office.official.files import place_of
-from office.outgoing.operations import active_edition
-from office.outgoing.series import NOTICE
-from office.paperwork.submitting import submit_typeset, typeset
+from office.papers.outgoing.operations import active_edition
+from office.papers.outgoing.series import NOTICE
+from office.papers.paperwork.submitting import submit_typeset, typeset
+from office.text.official.document import Official, Paragraph, Signer
+from office.text.official.files import place_of
 
 BY = ActingUser("VP01", "")
 SUBJECT = "notice:demonstration"

@@ -3,12 +3,12 @@
 from sqlalchemy import select
 
 from hub.web.users import Site
-from office.feedback.intake import CITIZEN
-from office.feedback.rules import State
-from office.feedback.tables import cases, reporters
+from office.casework.feedback.intake import CITIZEN
+from office.casework.feedback.rules import State
+from office.casework.feedback.tables import cases, reporters
 from office.kit.changes import change
-from office.submissions import data_requests, subjects
-from office.submissions.data_requests import Kind
+from office.public.submissions import data_requests, subjects
+from office.public.submissions.data_requests import Kind
 
 NOTES = {
     Kind.ERASURE: "",

@@ -3,9 +3,9 @@
 from db.engine import write
 from hub.web.users import Site
 from nghitruong.demo.zalo import APP
-from office.places.queries import commune_names
-from office.subscriptions import store
-from office.subscriptions.subjects import FollowedSubject, Kind
+from office.council.places.queries import commune_names
+from office.public.subscriptions import store
+from office.public.subscriptions.subjects import FollowedSubject, Kind
 
 
 def add_demo_data(site: Site) -> None:

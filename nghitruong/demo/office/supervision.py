@@ -11,20 +11,20 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.directory import Directory
+from office.casework.tasks import extensions, reports
+from office.casework.tasks.operations import NewTask, give
+from office.casework.tasks.tables import tasks
 from office.kit.changes import Change, change
 from office.kit.derived_columns import empty_text_values
 from office.kit.rights.bodies import Body
-from office.outgoing.series import TYPE_CODES
-from office.paperwork.store import rewritten_blocks, store_text
-from office.paperwork.word_body import encode_body
-from office.petitions.directory import Directory
-from office.supervision import conclusion, hooks, store
-from office.supervision.dossier import WITH_FACTS, dossier_of
-from office.supervision.rules import Kind, outline_subject, paper_subject
-from office.supervision.tables import bodies, members, supervisions
-from office.tasks import extensions, reports
-from office.tasks.operations import NewTask, give
-from office.tasks.tables import tasks
+from office.oversight.supervision import conclusion, hooks, store
+from office.oversight.supervision.dossier import WITH_FACTS, dossier_of
+from office.oversight.supervision.rules import Kind, outline_subject, paper_subject
+from office.oversight.supervision.tables import bodies, members, supervisions
+from office.papers.outgoing.series import TYPE_CODES
+from office.papers.paperwork.store import rewritten_blocks, store_text
+from office.papers.paperwork.word_body import encode_body
 
 DAY = timedelta(days=1)
 

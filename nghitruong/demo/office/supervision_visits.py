@@ -12,11 +12,11 @@ from hub.meeting.base import SECOND
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
-from office.supervision.permissions import delegation_of
-from office.supervision.visits import notes, notifications, store
-from office.supervision.visits.devices import note_device
-from office.supervision.visits.rules import State
-from office.supervision.visits.tables import visits
+from office.oversight.supervision.permissions import delegation_of
+from office.oversight.supervision.visits import notes, notifications, store
+from office.oversight.supervision.visits.devices import note_device
+from office.oversight.supervision.visits.rules import State
+from office.oversight.supervision.visits.tables import visits
 
 SUPERVISION = 2
 HOUR = 3600 * SECOND

@@ -8,12 +8,12 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
-from office.supervision.rules import COUNCIL
-from office.supervision.store import bodies_of
-from office.supervision.tables import supervisions
-from office.supervision.year import operations
-from office.supervision.year.rules import State
-from office.supervision.year.store import load_programmes
+from office.oversight.supervision.rules import COUNCIL
+from office.oversight.supervision.store import bodies_of
+from office.oversight.supervision.tables import supervisions
+from office.oversight.supervision.year import operations
+from office.oversight.supervision.year.rules import State
+from office.oversight.supervision.year.store import load_programmes
 
 NEED = "Cử tri kiến nghị nhiều lần qua các kỳ tiếp xúc."
 # Subject, proposer, supervised body, and the round that it is accepted for.

@@ -9,15 +9,15 @@ from hub.auth import service
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.directory import Directory
+from office.casework.tasks import extensions, reports
+from office.casework.tasks.kpi.sessions import COUNT
+from office.casework.tasks.operations import NewTask, give
+from office.casework.tasks.passages import Origin
+from office.casework.tasks.rules import Source
 from office.kit.changes import Change, change
 from office.kit.jobs import enqueue
 from office.kit.rights.bodies import Body
-from office.petitions.directory import Directory
-from office.tasks import extensions, reports
-from office.tasks.kpi.sessions import COUNT
-from office.tasks.operations import NewTask, give
-from office.tasks.passages import Origin
-from office.tasks.rules import Source
 
 Line = dict[str, str]
 DAY = timedelta(days=1)

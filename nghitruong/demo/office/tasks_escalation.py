@@ -7,12 +7,12 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
+from office.casework.tasks.escalation import explanations, operations
+from office.casework.tasks.escalation.rules import EXPLAINING_LIMITS, Rung
+from office.casework.tasks.store import overdue
+from office.casework.tasks.tables import tasks
 from office.kit.changes import change
-from office.paperwork.drafts import say
-from office.tasks.escalation import explanations, operations
-from office.tasks.escalation.rules import EXPLAINING_LIMITS, Rung
-from office.tasks.store import overdue
-from office.tasks.tables import tasks
+from office.papers.paperwork.drafts import say
 
 DAY = timedelta(days=1)
 WHY = (

@@ -8,12 +8,12 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.units import ASSISTANT, OFFICIAL
+from office.casework.tasks.reminders import leave
+from office.casework.tasks.reminders.reminders import Schedules
+from office.casework.tasks.reminders.tables import reminded
+from office.casework.tasks.store import IS_OPEN
+from office.casework.tasks.tables import tasks
 from office.kit.changes import change
-from office.tasks.reminders import leave
-from office.tasks.reminders.reminders import Schedules
-from office.tasks.reminders.tables import reminded
-from office.tasks.store import IS_OPEN
-from office.tasks.tables import tasks
 
 DAY = timedelta(days=1)
 

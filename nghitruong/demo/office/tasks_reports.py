@@ -6,11 +6,11 @@ from hub.auth.audit import ActingUser
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import OFFICIAL
+from office.casework.tasks import reports
+from office.casework.tasks.rules import Status
+from office.casework.tasks.tables import tasks
 from office.kit.changes import change
 from office.kit.rights.bodies import Body
-from office.tasks import reports
-from office.tasks.rules import Status
-from office.tasks.tables import tasks
 
 SENT = "Sở đã yêu cầu các trạm y tế kiểm kê. Nhìn chung thuốc thiết yếu đủ dùng trong quý."
 RETURNED = "Chưa có bảng số liệu theo từng trạm. Đề nghị nêu rõ trạm nào thiếu thuốc gì."

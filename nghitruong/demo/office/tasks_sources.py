@@ -10,18 +10,18 @@ from hub.meeting.base import SECOND
 from hub.web.users import Site
 from nghitruong.demo.office import resolutions
 from nghitruong.demo.office.registers import CLERK
+from office.casework.petitions.store import amend
+from office.casework.petitions.tables import petitions
+from office.casework.tasks.giving.operations import give_ready
+from office.casework.tasks.giving.sheet import Sheet
+from office.casework.tasks.giving.sources import passages_of
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.ledger.sync import FOLLOW
-from office.ledger.tables import promises
-from office.petitions.store import amend
-from office.petitions.tables import petitions
-from office.tasks.giving.operations import give_ready
-from office.tasks.giving.sheet import Sheet
-from office.tasks.giving.sources import passages_of
+from office.oversight.ledger.sync import FOLLOW
+from office.oversight.ledger.tables import promises
 
 ARTICLE = "i35:2"
 PROMISED = ("Hoàn thành kè", "Giao đất cho 42 hộ")

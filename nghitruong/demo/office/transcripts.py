@@ -7,14 +7,14 @@ from sqlalchemy import Connection
 from db.engine import write
 from hub.web.users import Site
 from nghitruong.demo.office.speech_sound import file_for, sound_named
+from office.decisions.record.loader import account_in
+from office.decisions.record.transcripts import storage
+from office.decisions.record.transcripts.queries import Word
+from office.decisions.record.transcripts.rules import in_passages
+from office.decisions.record.transcripts.speeches import Speech, speeches_of
+from office.decisions.record.transcripts.tables import Origin
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
-from office.record.loader import account_in
-from office.record.transcripts import storage
-from office.record.transcripts.queries import Word
-from office.record.transcripts.rules import in_passages
-from office.record.transcripts.speeches import Speech, speeches_of
-from office.record.transcripts.tables import Origin
 
 # `~` marks a word as unsure, `+` as corrected. Two mistakes recur, to be corrected everywhere.
 TEXTS = (

@@ -10,10 +10,10 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from nghitruong.demo.office.roster import add_demo_roster
 from nghitruong.demo.texts import IN_OFFICE
+from office.council.units.appointments import DEPUTY, POST, appoint
+from office.council.units.register import UNITS
 from office.kit.changes import change
 from office.kit.rights import Actor
-from office.units.appointments import DEPUTY, POST, appoint
-from office.units.register import UNITS
 
 ADMINISTRATOR = ActingUser("QT01", "")
 DEPARTMENT = "Sở Y tế"

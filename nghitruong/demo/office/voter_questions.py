@@ -6,9 +6,9 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.web.users import Site
 from office.kit.changes import change
-from office.submissions import store
-from office.voter_questions import operations, queries
-from office.voter_questions.rules import TRACK, Decision, State
+from office.public.submissions import store
+from office.public.voter_questions import operations, queries
+from office.public.voter_questions.rules import TRACK, Decision, State
 
 QUESTIONS = (
     "Trụ sở xã cũ bỏ trống từ khi sáp nhập. Bao giờ tỉnh có phương án sử dụng?",

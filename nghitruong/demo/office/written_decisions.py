@@ -10,11 +10,11 @@ from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.kinds import Choice
 from hub.web.users import Site
+from office.decisions.opinions.decisions import operations, queries
+from office.decisions.opinions.decisions.tables import decisions
+from office.decisions.opinions.forms import deadline_of
 from office.kit.changes import change
 from office.kit.files.content import save_file
-from office.opinions.decisions import operations, queries
-from office.opinions.decisions.tables import decisions
-from office.opinions.forms import deadline_of
 
 CLERK = ActingUser("VP01", "")
 QUESTION = "Phê chuẩn kết quả bầu Phó Chủ tịch Hội đồng nhân dân xã Tân Phú"

@@ -8,11 +8,11 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.roster import LEAVER, LEAVER_NAME
+from office.council.roster.in_office import former_delegates
 from office.kit.changes import change
-from office.members.rules import roster_of
-from office.roster.in_office import former_delegates
-from office.written_questions.operations import submit
-from office.written_questions.rules import Question
+from office.oversight.written_questions.operations import submit
+from office.oversight.written_questions.rules import Question
+from office.sessions.members.rules import roster_of
 
 TEXT = (
     "Cử tri phản ánh ba trạm y tế xã thiếu thuốc điều trị tăng huyết áp từ tháng trước, "

@@ -8,16 +8,16 @@ from sqlalchemy import Connection, Row, select
 
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.office.units import DEPARTMENT
-from office.documents.access import select_versions
-from office.documents.rules import State as VersionState
-from office.documents.tables import documents, versions
+from office.casework.petitions.answering.notifications import PATH as ANSWERS
+from office.casework.petitions.rules import WITH_BODY
+from office.casework.petitions.tables import petitions
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.outgoing.operations import State as PaperState
-from office.outgoing.tables import outgoing
-from office.petitions.answering.notifications import PATH as ANSWERS
-from office.petitions.rules import WITH_BODY
-from office.petitions.tables import petitions
-from office.signing.papers import PATH as SIGNING
+from office.papers.outgoing.operations import State as PaperState
+from office.papers.outgoing.tables import outgoing
+from office.papers.signing.papers import PATH as SIGNING
+from office.sessions.documents.access import select_versions
+from office.sessions.documents.rules import State as VersionState
+from office.sessions.documents.tables import documents, versions
 
 
 class Task(NamedTuple):

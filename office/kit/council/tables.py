@@ -1,6 +1,6 @@
 """The council's profile and its portal's look: one row, or none until something is saved.
 
-Its migrations are in `office/publishing/look/`.
+Its migrations are in `office/public/publishing/look/`.
 """
 
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Integer, Table, Text

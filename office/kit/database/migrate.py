@@ -22,6 +22,7 @@ from db.tables import office
 from hub.errors import UserError
 
 ROOT = Path(__file__).parents[2]
+STORED_NAMES = {"petitions.passing": "exchange.passing"}
 migrations = Table("office_migration", MetaData(), Column("name", Text, primary_key=True))
 _alembic_lock = Lock()  # `alembic.op` is global to the process
 
@@ -37,10 +38,16 @@ class NewerOffice(UserError, SQLAlchemyError):
 def find_migrations(root: Path = ROOT) -> Mapping[str, Path]:
     """Return the file of each migration by its name, such as `guests/0001_guests`."""
     paths = {
-        f"{'.'.join(file.relative_to(root).parts[:-2])}/{file.stem.removeprefix('v')}": file
+        f"{_stored_name(file.relative_to(root).parts[:-2])}/{file.stem.removeprefix('v')}": file
         for file in root.rglob("migrations/v*.py")
     }
     return {name: paths[name] for name in sorted(paths, key=_sort_key)}
+
+
+def _stored_name(folders: tuple[str, ...]) -> str:
+    """Return a package's name in the database. It lacks the layer, so the package may move."""
+    name = ".".join(folders if folders[0] == "kit" else folders[1:])
+    return STORED_NAMES.get(name, name)
 
 
 def _sort_key(migration: str) -> tuple[bool, bool, str, str]:
@@ -54,13 +61,13 @@ def _sort_key(migration: str) -> tuple[bool, bool, str, str]:
 @cache
 def load_metadata() -> MetaData:
     """Import the tables of every package that has migrations, and return their metadata."""
-    for package in sorted({package_of(name) for name in find_migrations()}):
-        import_module(f"office.{package}.tables")
+    for _, file in sorted({package_of(name): it for name, it in find_migrations().items()}.items()):
+        import_module(".".join((*file.relative_to(ROOT.parent).parts[:-2], "tables")))
     return office
 
 
 def package_of(migration: str) -> str:
-    """Return the package below `office` that a migration belongs to."""
+    """Return the stored name of the package that a migration belongs to."""
     return migration.partition("/")[0]
 
 

@@ -6,8 +6,8 @@ from pathlib import PurePath
 from typing import IO
 from zipfile import ZipFile
 
-from office.kit.tables.formats.package import Package
-from office.kit.tables.formats.signatures import COMPOUND, ZIP
+from office.kit.tabular.formats.package import Package
+from office.kit.tabular.formats.signatures import COMPOUND, ZIP
 
 _SIGNATURES = {
     "pdf": rb"(\xef\xbb\xbf)?\s{0,99}%PDF-",

@@ -18,9 +18,9 @@ from wtforms.validators import StopValidation, ValidationError
 from hub.catalogue import LANGUAGES, is_offered, text
 from hub.clock import localtime, machine_time
 from office.kit.formats import format_number
-from office.kit.tables.cells import as_date, format_value, tidy
-from office.kit.tables.times import LUNAR_DATE, extract_times
-from office.kit.tables.words import normalize_text
+from office.kit.tabular.cells import as_date, format_value, tidy
+from office.kit.tabular.times import LUNAR_DATE, extract_times
+from office.kit.tabular.words import normalize_text
 
 YEARS = range(1900, 2101)
 DASHES = frozenset({"-", "--", "–", "—", "…", "..."})

@@ -3,11 +3,11 @@
 from datetime import date
 
 from office.kit.fingerprints import fingerprint_of
-from office.kit.tables.cells import abbreviate_value, as_date, format_value
-from office.kit.tables.deadlines import read_deadline
-from office.kit.tables.findings import choices, literal_choice
-from office.kit.tables.review import UNDECIDED
-from office.kit.tables.rows import Row
+from office.kit.tabular.cells import abbreviate_value, as_date, format_value
+from office.kit.tabular.deadlines import read_deadline
+from office.kit.tabular.findings import choices, literal_choice
+from office.kit.tabular.review import UNDECIDED
+from office.kit.tabular.rows import Row
 
 
 def settle_deadline(row: Row, field: str) -> date | None:

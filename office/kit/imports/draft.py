@@ -14,9 +14,9 @@ from msgspec.structs import replace
 
 from office.kit.doubles import wording
 from office.kit.fingerprints import fingerprint_of
-from office.kit.tables.messages import format_problem
-from office.kit.tables.problems import Problem, Severity
-from office.kit.tables.review import Decisions, Review, SeenRow
+from office.kit.tabular.messages import format_problem
+from office.kit.tabular.problems import Problem, Severity
+from office.kit.tabular.review import Decisions, Review, SeenRow
 
 ROWS = "rows"  # the name of the only table in the import's schema
 DUPLICATE = "twice"

@@ -49,13 +49,13 @@ from office.kit.processes import make_file
 from office.kit.rendering import render
 from office.kit.rights import Actor, Policy, actor_of, permitted, require
 from office.kit.slice import Page
-from office.kit.tables import schema
-from office.kit.tables.cells import tidy
-from office.kit.tables.isolation import read_in_child
-from office.kit.tables.messages import format_problem
-from office.kit.tables.problems import Unreadable
-from office.kit.tables.review import Decisions
-from office.kit.tables.words import canonical_words
+from office.kit.tabular import schema
+from office.kit.tabular.cells import tidy
+from office.kit.tabular.isolation import read_in_child
+from office.kit.tabular.messages import format_problem
+from office.kit.tabular.problems import Unreadable
+from office.kit.tabular.review import Decisions
+from office.kit.tabular.words import canonical_words
 from office.kit.today import Todo
 
 MAX_ROWS = 10_000

@@ -25,19 +25,19 @@ from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, ImportDraft, ImportRecord
 from office.kit.imports.remarks import read_remarks
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings
-from office.kit.tables.blocks import Block
-from office.kit.tables.cells import abbreviate_value, as_date, as_text, format_value
-from office.kit.tables.date_columns import resolve_date_order
-from office.kit.tables.findings import Findings
-from office.kit.tables.formats import open_file
-from office.kit.tables.grid import Grid
-from office.kit.tables.names import is_person, names_several
-from office.kit.tables.problems import UNCLEAR_CELLS, Problem, Severity
-from office.kit.tables.reader import read_tables
-from office.kit.tables.review import KEEP, SKIP
-from office.kit.tables.rows import Row
-from office.kit.tables.schema import Schema
-from office.kit.tables.words import normalize_text, split_marker
+from office.kit.tabular.blocks import Block
+from office.kit.tabular.cells import abbreviate_value, as_date, as_text, format_value
+from office.kit.tabular.date_columns import resolve_date_order
+from office.kit.tabular.findings import Findings
+from office.kit.tabular.formats import open_file
+from office.kit.tabular.grid import Grid
+from office.kit.tabular.names import is_person, names_several
+from office.kit.tabular.problems import UNCLEAR_CELLS, Problem, Severity
+from office.kit.tabular.reader import read_tables
+from office.kit.tabular.review import KEEP, SKIP
+from office.kit.tabular.rows import Row
+from office.kit.tabular.schema import Schema
+from office.kit.tabular.words import normalize_text, split_marker
 
 _SECTION = re.compile(r"([IVX]{1,5}|[A-E])\s?[.)/-]?")
 

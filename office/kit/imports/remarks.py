@@ -5,9 +5,9 @@ A block is one table found in the file.
 
 import re
 
-from office.kit.tables.blocks import Block
-from office.kit.tables.states import WORK_LEFT, read_state
-from office.kit.tables.words import search_words
+from office.kit.tabular.blocks import Block
+from office.kit.tabular.states import WORK_LEFT, read_state
+from office.kit.tabular.words import search_words
 
 _HEADING = "^(ghi chú|chú thích|lưu ý|nhận xét|notes?|remarks?|comments?)"
 # A remark is free text, so it is searched for reservations rather than read whole.

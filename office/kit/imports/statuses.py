@@ -16,12 +16,12 @@ from hub.catalogue import LANGUAGES, text
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms.fields import EMPTY_INPUTS
 from office.kit.imports.remarks import says_unfinished
-from office.kit.tables.cells import abbreviate_value
-from office.kit.tables.findings import choices
-from office.kit.tables.review import UNDECIDED, Choice
-from office.kit.tables.rows import Heading, Row
-from office.kit.tables.states import Stage, read_state
-from office.kit.tables.words import normalize_text
+from office.kit.tabular.cells import abbreviate_value
+from office.kit.tabular.findings import choices
+from office.kit.tabular.review import UNDECIDED, Choice
+from office.kit.tabular.rows import Heading, Row
+from office.kit.tabular.states import Stage, read_state
+from office.kit.tabular.words import normalize_text
 
 
 class StatusReading(NamedTuple):

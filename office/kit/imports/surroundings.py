@@ -7,10 +7,10 @@ A block is one table found in the file. A marker is the numbering before a headi
 import re
 from collections.abc import Mapping
 
-from office.kit.tables.blocks import Block
-from office.kit.tables.rows import Heading, Row
-from office.kit.tables.states import read_state
-from office.kit.tables.words import split_marker
+from office.kit.tabular.blocks import Block
+from office.kit.tabular.rows import Heading, Row
+from office.kit.tabular.states import read_state
+from office.kit.tabular.words import split_marker
 
 _RANKS = (r"[IVX]+\W*", r"[A-E]\W*", r"\d+\W*", r"[\d.]+", r"[a-zđ]\W*")
 _UNMARKED = -1

@@ -32,8 +32,8 @@ from sqlalchemy.sql.functions import FunctionElement
 from hub.catalogue import text
 from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_number
-from office.kit.tables.cells import as_date, format_value, tidy
-from office.kit.tables.words import normalize_text
+from office.kit.tabular.cells import as_date, format_value, tidy
+from office.kit.tabular.words import normalize_text
 
 PAGE_SIZES = (20, 50, 200)
 MAX_OPTIONS = 100

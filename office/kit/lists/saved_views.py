@@ -13,7 +13,7 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
 from office.kit.lists.tables import SavedView, saved_views
 from office.kit.roles import ORGANIZERS_AND_CHAIR
-from office.kit.tables.cells import tidy
+from office.kit.tabular.cells import tidy
 
 if TYPE_CHECKING:
     from office.kit.lists.listing import Listing

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 from hub.web.requests import PageRequest
 from office.kit.lists.listing import MAX_SEARCH_WORDS
 from office.kit.paging import Paginator
-from office.kit.tables.words import normalize_text
+from office.kit.tabular.words import normalize_text
 
 
 class SievedRow[Item](NamedTuple):

@@ -47,7 +47,7 @@ from office.kit.notices.sender import (
     mail_is_set_up,
     send_all,
 )
-from office.kit.tables.cells import format_value
+from office.kit.tabular.cells import format_value
 
 LANGUAGE = LANGUAGES[0]
 

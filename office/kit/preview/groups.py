@@ -9,8 +9,8 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-from office.kit.tables.problems import Problem, Severity
-from office.kit.tables.review import SKIP, Question, Review, SeenColumn, SeenRow, SeenTable
+from office.kit.tabular.problems import Problem, Severity
+from office.kit.tabular.review import SKIP, Question, Review, SeenColumn, SeenRow, SeenTable
 
 MAX_INDIVIDUAL_WARNINGS = 3  # more of one kind are shown as a group
 

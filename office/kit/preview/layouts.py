@@ -11,7 +11,7 @@ from sqlalchemy import Engine, Table, delete, insert, select
 
 from db.engine import write
 from db.layouts import layout
-from office.kit.tables.review import Layout
+from office.kit.tabular.review import Layout
 
 MAX_LAYOUTS = 200
 

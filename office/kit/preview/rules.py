@@ -11,7 +11,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.web.typed_text import within
-from office.kit.tables.review import KEEP, SKIP, Decisions, Layout, Review, SeenTable
+from office.kit.tabular.review import KEEP, SKIP, Decisions, Layout, Review, SeenTable
 
 MAX_CELL_LENGTH = 2000  # characters of a corrected cell
 

@@ -11,9 +11,9 @@ from urllib.parse import urlencode
 
 from office.kit.preview.groups import ReviewItem, group_rows
 from office.kit.preview.rules import MAX_CELL_LENGTH, Labels, parse_action, reused_signatures
-from office.kit.tables.messages import format_location, format_problem, format_severity
-from office.kit.tables.problems import Problem, Severity
-from office.kit.tables.review import Decisions, Review, SeenRow
+from office.kit.tabular.messages import format_location, format_problem, format_severity
+from office.kit.tabular.problems import Problem, Severity
+from office.kit.tabular.review import Decisions, Review, SeenRow
 
 TABS = ("ready", "look", "left", "columns")
 PAGE = 50

@@ -1,6 +1,6 @@
 """Build a register from a table and a form: a list with forms, import, export and history.
 
-See `office/guests/` for an example.
+See `office/sessions/guests/` for an example.
 """
 
 from office.kit.register.register import Register

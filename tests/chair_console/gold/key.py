@@ -13,7 +13,7 @@ from hub.meeting.memo import identical
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from tests.hub.client.helpers import NODE
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 Json = dict[str, Any]
 

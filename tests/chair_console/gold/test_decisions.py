@@ -9,18 +9,18 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import SceneKind
 from hub.meeting.state.meeting import Scene
 from hub.meeting.viewers import ViewerKind
-from office.publishing.sessions.journal_notes import overturned
-from office.publishing.sessions.removals import without_overturned
-from office.publishing.sessions.serializers import SessionSerializer
-from office.record.account import Account
-from office.record.archive.akoma import debate_xml
-from office.record.drafting.minutes import draft
-from office.record.resolutions.decided import draft_decisions
+from office.decisions.record.account import Account
+from office.decisions.record.archive.akoma import debate_xml
+from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.resolutions.decided import draft_decisions
+from office.public.publishing.sessions.journal_notes import overturned
+from office.public.publishing.sessions.removals import without_overturned
+from office.public.publishing.sessions.serializers import SessionSerializer
 from portal.sessions.teaser import count_verdicts
 from tests.chair_console.gold.decisions_helpers import SEEDS, shown
 from tests.chair_console.gold.key import GoldKey
 from tests.chair_console.gold.troubled import DRAFTS, PROGRAMME, TroubledSession, trouble
-from tests.office.record.accounts import account_of_rows
+from tests.office.decisions.record.accounts import account_of_rows
 
 IN_MINUTES = {
     "annulled": "hủy",

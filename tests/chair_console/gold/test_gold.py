@@ -14,13 +14,13 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
 from nghitruong.demo.story import demonstration_plan
-from office.session.reading import read_session
-from office.session.reading.commands import plan_of
+from office.sessions.session.reading import read_session
+from office.sessions.session.reading.commands import plan_of
 from tests.chair_console.gold.detours import ASIDE, detour
 from tests.chair_console.gold.key import GoldKey
 from tests.chair_console.gold.programmes import random_plan
 from tests.chair_console.gold.walk import Walk
-from tests.office.session.reading.office_files import real
+from tests.office.sessions.session.reading.office_files import real
 
 pytestmark = pytest.mark.slow
 

@@ -8,17 +8,17 @@ import pytest
 from hub.meeting.media.clips import Subject
 from hub.meeting.viewers import ViewerKind
 from hub.record.proof import verify_journal
-from office.official.document import Table
-from office.proceedings.papers import Kind, MeetingPaperKey
-from office.proceedings.wording import Writer
-from office.publishing.sessions.serializers import SessionSerializer
-from office.record.account import Part
-from office.record.annexes.files import annex_contents
-from office.record.drafting.minutes import draft
-from office.record.recordings.rules import AudioTimeline, plan_of
-from office.session.paper.sheets import ANNEXES, PrintRequest, sheet
-from office.session.questioning.paper import paper
-from office.session.questioning.promise_results import PromiseResults
+from office.decisions.record.account import Part
+from office.decisions.record.annexes.files import annex_contents
+from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.recordings.rules import AudioTimeline, plan_of
+from office.oversight.proceedings.papers import Kind, MeetingPaperKey
+from office.oversight.proceedings.wording import Writer
+from office.public.publishing.sessions.serializers import SessionSerializer
+from office.sessions.session.paper.sheets import ANNEXES, PrintRequest, sheet
+from office.sessions.session.questioning.paper import paper
+from office.sessions.session.questioning.promise_results import PromiseResults
+from office.text.official.document import Table
 from tests.chair_console.gold.decisions_helpers import SEEDS, shown
 from tests.chair_console.gold.eventful import (
     ABSENTEE,
@@ -28,7 +28,7 @@ from tests.chair_console.gold.eventful import (
     EventfulCommittee,
     EventfulSession,
 )
-from tests.office.record.accounts import account_of_rows
+from tests.office.decisions.record.accounts import account_of_rows
 
 SETTLED = {"answered", "withdrawn", "in_writing"}
 

@@ -1,11 +1,11 @@
 """The text of a legal act. Its first line is the file's name. The reader refuses nothing."""
 
-from office.library.reading.acts import read_act
-from office.library.reading.paragraphs import paragraphs_of
+from office.decisions.library.reading.acts import read_act
+from office.decisions.library.reading.paragraphs import paragraphs_of
 from tests.fuzz import mutations
-from tests.office.library.act_import.samples import REPEAL, resolution
-from tests.office.library.reading.acts_helpers import BODY, LETTERHEAD
-from tests.office.library.reading.relations_helpers import A, B, C
+from tests.office.decisions.library.act_import.samples import REPEAL, resolution
+from tests.office.decisions.library.reading.acts_helpers import BODY, LETTERHEAD
+from tests.office.decisions.library.reading.relations_helpers import A, B, C
 
 MUTATIONS = mutations.TEXT
 RULES = [

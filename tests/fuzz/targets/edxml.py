@@ -2,10 +2,10 @@
 
 from contextlib import suppress
 
-from office.exchange.edxml.faults import BadPackage
-from office.exchange.edxml.reader import read
+from office.papers.exchange.edxml.faults import BadPackage
+from office.papers.exchange.edxml.reader import read
 from tests.fuzz import mutations
-from tests.office.exchange.edxml.samples import FILE, PDF, STATUS_XML, XML, carrying, zipped
+from tests.office.papers.exchange.edxml.samples import FILE, PDF, STATUS_XML, XML, carrying, zipped
 
 MUTATIONS = mutations.XML
 

@@ -7,17 +7,17 @@ from functools import lru_cache
 
 from msgspec import msgpack
 
-from office.kit.tables.problems import Unreadable
-from office.kit.tables.review import Decisions
-from office.session.reading import Source, open_source, read_sources
+from office.kit.tabular.problems import Unreadable
+from office.kit.tabular.review import Decisions
+from office.sessions.session.reading import Source, open_source, read_sources
 from tests.fuzz import mutations
 from tests.fuzz.packages import pack, unpack
-from tests.office.kit.tables.formats.made import saved
-from tests.office.petitions.importing import files as petitions
-from tests.office.petitions.importing.helpers import SECTIONED
-from tests.office.roster.lists import FIRST
-from tests.office.session.reading import office_files as sessions
-from tests.office.session.reading.fuzz_helpers import sound
+from tests.office.casework.petitions.importing import files as petitions
+from tests.office.casework.petitions.importing.helpers import SECTIONED
+from tests.office.council.roster.lists import FIRST
+from tests.office.kit.tabular.formats.made import saved
+from tests.office.sessions.session.reading import office_files as sessions
+from tests.office.sessions.session.reading.fuzz_helpers import sound
 
 MUTATIONS = [*mutations.XML, *mutations.TEXT]
 

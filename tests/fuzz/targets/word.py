@@ -5,19 +5,19 @@ from contextlib import suppress
 from msgspec import msgpack
 
 from hub.errors import UserError
-from office.documents.compare.docx_text import read_docx_text
-from office.kit.tables.formats import open_file
-from office.kit.tables.problems import Unreadable
-from office.official.document import Picture
-from office.official.files import official_docx, read_draft
-from office.official.word.round_trip import returned_in
+from office.kit.tabular.formats import open_file
+from office.kit.tabular.problems import Unreadable
+from office.sessions.documents.compare.docx_text import read_docx_text
+from office.text.official.document import Picture
+from office.text.official.files import official_docx, read_draft
+from office.text.official.word.round_trip import returned_in
 from tests.fuzz import mutations
 from tests.fuzz.packages import pack, unpack
-from tests.office.documents.pipeline.unclean import report
-from tests.office.kit.tables.formats.helpers import cell, run, table, word
-from tests.office.kit.tables.formats.made import saved
-from tests.office.official import signs
-from tests.office.official.papers import BLOCKS, minutes, png
+from tests.office.kit.tabular.formats.helpers import cell, run, table, word
+from tests.office.kit.tabular.formats.made import saved
+from tests.office.sessions.documents.pipeline.unclean import report
+from tests.office.text.official import signs
+from tests.office.text.official.papers import BLOCKS, minutes, png
 
 MUTATIONS = mutations.XML
 READERS = {open_file: Unreadable, read_draft: UserError, returned_in: UserError}

@@ -21,8 +21,8 @@ from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.people import Role
 from hub.settings import Settings
 from office.kit.database.engine import open_office
-from tests.compiled import sharing_statements
-from tests.migrated import lay_out
+from tests.support.compiled import sharing_statements
+from tests.support.migrated import lay_out
 
 START = 1_796_000_000 * SECOND
 PASSWORD = "mat khau du dai"

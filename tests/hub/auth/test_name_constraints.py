@@ -17,11 +17,11 @@ from hub.auth import certificates
 from hub.auth.certificates import CertificateFiles, authority_file
 from hub.auth.installed_certificate import FILE
 from hub.settings import Settings
-from tests.browsing import CHROMIUM
 from tests.elsewhere.devices import install_authority
 from tests.hub.auth.name_constraints_helpers import NOW, make_unconstrained
-from tests.machine import needs
-from tests.pace import PATIENCE
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
 
 OWN = "hop.example.org"
 FOREIGN = "bank.example.com"

@@ -7,8 +7,8 @@ import pytest
 from hub.auth.limits import RateLimit
 from hub.auth.service import HOUR, MINUTE
 from hub.auth.shared_limits import RedisLimitStore
-from tests.pace import Pace
-from tests.servers import RedisServer
+from tests.support.pace import Pace
+from tests.support.servers import RedisServer
 
 NOW = 1_796_000_000_000_000
 MOST = 5

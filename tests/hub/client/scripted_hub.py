@@ -15,7 +15,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
 from websockets.sync.server import Server, ServerConnection, serve
 
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 Json = dict[str, Any]
 BEAT_SECONDS = 2.0

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page
 
-from tests.browsing import ROOT, faults, looks, pictured_now
 from tests.hub.client.conftest import Wall
+from tests.support.browsing import ROOT, faults, looks, pictured_now
 
 pytestmark = pytest.mark.slow
 

@@ -10,8 +10,8 @@ from playwright.sync_api import Browser, Page
 
 from tests.hub.client.looking import until, value
 from tests.hub.client.scripted_hub import ScriptedHub, Talk
-from tests.machine import needs
-from tests.pace import PATIENCE_MS, Pace
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE_MS, Pace
 
 pytestmark = pytest.mark.slow
 

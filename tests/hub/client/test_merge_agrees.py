@@ -10,7 +10,7 @@ import pytest
 
 from hub.meeting.merge import diff, merge
 from tests.hub.client.helpers import NODE
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = pytest.mark.slow
 

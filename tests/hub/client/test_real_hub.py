@@ -14,7 +14,7 @@ from tests.hub.client.looking import until, value
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -7,7 +7,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host
 from hub.meeting.state.meeting import Item
-from office.meetings.rules import Guest, list_people, voting_rule
+from office.sessions.meetings.rules import Guest, list_people, voting_rule
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 

@@ -17,7 +17,7 @@ from hub.meeting.base import HUB_ACTOR, Command
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 HIDDEN = re.compile(r'type="hidden" name="(\w+)" value="([^"]*)"')
 THE_HUB = ActingUser(HUB_ACTOR, "")

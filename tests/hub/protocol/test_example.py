@@ -19,7 +19,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.protocol.programme import a_hall, at_desk, pin_of
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = pytest.mark.slow
 

@@ -24,7 +24,7 @@ from hub.settings import Settings
 from tests.hub.meeting.sentences import CLERK, people
 from tests.hub.protocol.programme import THE_HUB, Programme, a_hall, at_desk, pin_of
 from tests.hub.served import Hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 PASSWORD, WHO = "mat khau rat dai", "A7"
 SPANS = {"hours": 3600, "days": 86_400}

@@ -19,7 +19,7 @@ from hub.meeting import registry, views
 from hub.meeting.shape import Shape
 from hub.protocol import __main__ as command
 from hub.protocol import as_guide, as_typescript, terms
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 ROOT = Path(__file__).resolve().parents[3]
 HYBRID = {"capture", "playback", "remind", "saw"}

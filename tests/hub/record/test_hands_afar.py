@@ -4,7 +4,7 @@ import pytest
 
 from hub.meeting.state.vote_state import Counted
 from hub.record.proof import verify_journal
-from office.session.paper.minutes import counted_of
+from office.sessions.session.paper.minutes import counted_of
 from tests.hub.record.hands_afar_helpers import recorded
 from tests.hub.record.records import saying, written
 from tests.hub.record.recount_helpers import misfit, place

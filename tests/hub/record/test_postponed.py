@@ -5,7 +5,7 @@ from itertools import pairwise
 from hub.meeting.base import SECOND, Stamp
 from hub.record.chronicle import Chronicle
 from hub.record.replay import Step
-from office.record.recordings.rules import AudioTimeline
+from office.decisions.record.recordings.rules import AudioTimeline
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 
 

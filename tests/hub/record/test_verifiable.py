@@ -18,8 +18,8 @@ from hub.record.proof import verify_journal
 from hub.record.replay import VerificationError
 from hub.verifiable import group
 from hub.verifiable.record import record_of
-from office.record.archive import verify
-from office.record.archive.record import JournalWithBoxes, write_record
+from office.decisions.record.archive import verify
+from office.decisions.record.archive.record import JournalWithBoxes, write_record
 from tests.hub.record.boxed import Boxed
 from tests.hub.record.records import everything, saying, written
 from tests.hub.served import a_hub

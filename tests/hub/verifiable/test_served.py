@@ -13,11 +13,11 @@ from hub.meeting.votes.vote_end import CloseVote, ContinueVote, ExtendVote
 from hub.meeting.votes.vote_start import OpenVote
 from hub.processor import MeetingProcessor
 from nghitruong.demo.box.tablet import BoxTablet
-from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import plan
 from tests.hub.verifiable.council import MEMBERS, PRESENT, Council
 from tests.hub.verifiable.room import a_room
+from tests.support.cluster import a_cluster
 
 TALLY = {"in_favour": 60, "against": 10, "abstain": 10, "not_voted": 0}
 

@@ -15,7 +15,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, TECHNICIAN
 from tests.hub.verifiable.council import MEMBERS, Council
 from tests.hub.verifiable.room import a_room
 from tests.hub.verifier.votes import PROGRAM, SOME
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 SIGNED_IN = {
     "absent": (DELEGATES[-1], Door.SEAT),

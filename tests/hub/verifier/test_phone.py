@@ -12,12 +12,12 @@ from hub.meeting.verifiable.hashes import box_digest, grouped
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from tests.browsing import ROOT, faults_on, pictured
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.verifiable.council import MEMBERS, Council
 from tests.hub.verifiable.room import a_room
 from tests.hub.verifier.votes import RATING, SOME, an_election, drop, spoiled
-from tests.pace import PATIENCE
+from tests.support.browsing import ROOT, faults_on, pictured
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.asyncio(loop_scope="session")]
 

@@ -27,13 +27,13 @@ from hub.web.guard import build_middleware
 from hub.web.rendering import with_cookies
 from hub.web.routes import base_routes
 from hub.web.users import Site, User
-from office.accounts.slice import SLICE
+from office.council.accounts.slice import SLICE
 from office.kit.registry import pages
 from office.kit.rendering import STATIC
 from office.routes import build_routes, page_table
-from tests.dead_links import dead_links, is_answered
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
-from tests.pace import PATIENCE
+from tests.support.dead_links import dead_links, is_answered
+from tests.support.pace import PATIENCE
 
 SECONDS = PATIENCE
 TABLE = page_table()

@@ -14,11 +14,11 @@ from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.web import access as web_access
 from hub.web.access import ANYBODY, FILES
-from office.accounts.slice import SLICE as ACCOUNTS
-from tests.failures import expects_error
+from office.council.accounts.slice import SLICE as ACCOUNTS
 from tests.hub.auth.hall import HA
 from tests.hub.web.guests import PAGES, PEOPLE, PLAIN, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
+from tests.support.failures import expects_error
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
 

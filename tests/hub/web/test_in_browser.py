@@ -12,11 +12,11 @@ from hub.auth import certificates, devices, links, pairing
 from hub.auth.links import Purpose
 from hub.auth.service import Door
 from hub.web.users import device_id
-from tests.browsing import ROOT, faults, looks, pictured_now
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB, at
 from tests.hub.web.guests import House
 from tests.hub.web.in_browser_helpers import SIDEWAYS, SIZES, SMALL
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import ROOT, faults, looks, pictured_now
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ from hub.catalogue import LANGUAGES
 from hub.web.manual_contents import page_files, resolve_link
 from hub.web.markdown import as_html
 from office.kit.registry import manual_pages
-from tests.browsing import ROOT
 from tests.hub.web.guests import House
+from tests.support.browsing import ROOT
 
 OURS = re.compile(r'(?:href|src)="(/(?:help|static/manual)[^"#]*)')
 

@@ -12,8 +12,8 @@ import pytest
 
 from hub.catalogue import LANGUAGES
 from hub.web.manual_contents import page_files
-from tests.browsing import ROOT, faults
 from tests.hub.web.in_browser_helpers import SIDEWAYS
+from tests.support.browsing import ROOT, faults
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 

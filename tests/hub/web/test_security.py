@@ -13,7 +13,7 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, START
 from tests.hub.web.guests import Guest, House, forms_of, where
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 def post(guest: Guest, path: str, fields: dict[str, str], **headers: str) -> httpx.Response:

@@ -10,11 +10,11 @@ from playwright.async_api import async_playwright
 from hub.meeting.people import Party
 from media.clips.recorded import recorded_in
 from media.recording.files import Folder, WebmFile
-from tests.browsing import CHROMIUM
-from tests.machine import needs
 from tests.media.clips.helpers import HALL, A, B, make
 from tests.media.clips.tones import Recording, heard, plan, speech, tone
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE_MS
 
 DARK = 20
 SPEECH = speech(10, "person/A5", (2, 10), (12, 14))

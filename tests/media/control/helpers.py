@@ -20,8 +20,8 @@ from media.engines.interface import (
 )
 from media.forwarding.policy import Policy
 from tests.media.devices import HALL, MEETING, Device, Tone
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 ROOT = Path(__file__).parents[3]
 A82, A1 = Party(person="A82"), Party(person="A1")

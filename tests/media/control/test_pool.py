@@ -28,7 +28,7 @@ from media.engines.interface import (
 from media.forwarding.policy import Policy
 from tests.media.control.helpers import ROOT
 from tests.media.devices import HALL, Device, Grey, Tone, until
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]

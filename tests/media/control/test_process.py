@@ -22,7 +22,7 @@ from media.engines.interface import (
 from media.forwarding.policy import Policy
 from tests.media.control.helpers import A1, A82, OPEN, Hub, a_process, data, started
 from tests.media.devices import HALL, MEETING, Device, until
-from tests.pace import PATIENCE, Pace
+from tests.support.pace import PATIENCE, Pace
 
 __all__ = ["data"]
 

@@ -16,7 +16,7 @@ from tests.media.devices import MEETING, World, a_world, until
 from tests.media.engines.helpers import a_tone
 from tests.media.pages import BrowserDevice, a_device, talking_browser
 from tests.media.servers import Server
-from tests.pace import Pace
+from tests.support.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

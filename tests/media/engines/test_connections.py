@@ -23,7 +23,7 @@ from media.rtp.extended_reports import RRTR, XR
 from media.transport.udp import UdpPort
 from media.transport.webrtc import DLRR_INTERVAL_SECONDS
 from tests.media.devices import MEETING, Grey, Tone, World, until
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

@@ -10,11 +10,11 @@ from playwright.async_api import Browser, Page
 
 from hub.auth.certificates import authority_file
 from hub.auth.service import Door
-from tests.browsing import WHOLE, started
 from tests.elsewhere.devices import install_authority
 from tests.media.engines.helpers import a_tone
 from tests.media.pages import FLAGS
 from tests.media.through_hub import Hall
+from tests.support.browsing import WHOLE, started
 
 TONE, BACK, SLEEP = 600, 3.0, 6.0
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import NamedTuple
 
-from tests.machine import require
-from tests.places import Place, at, lines, places, tool
+from tests.support.machine import require
+from tests.support.places import Place, at, lines, places, tool
 
 PUBLIC, SERVER = "203.0.113.2", "192.168.10.2"
 # `random` gives each destination another source port, as the strictest routers do.

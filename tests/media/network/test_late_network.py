@@ -11,12 +11,12 @@ import pytest
 from hub.meeting.people import Party
 from media.control import messages
 from media.engines.interface import RequestError, SlotSpec, SubscribeRequest
-from tests.machine import needs
 from tests.media.control.helpers import Hub, a_process
 from tests.media.devices import HALL, MEETING, until
 from tests.media.transport.stun_helpers import binding_request
-from tests.pace import PATIENCE
-from tests.places import places
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.places import places
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 FLAGS = re.MULTILINE

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 from hub.meeting.media.gates import Track
-from tests.browsing import WHOLE, started
 from tests.media.devices import a_world
 from tests.media.networks import Network, a_network
 from tests.media.pages import FLAGS, a_device
 from tests.media.pages import BrowserDevice as Device
 from tests.media.servers import a_janus
+from tests.support.browsing import WHOLE, started
 
 pytestmark = [
     pytest.mark.soak,  # chance decides: a request for what was lost may be lost as well

@@ -14,10 +14,8 @@ from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import CHROMIUM
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE, TECHNICIAN
-from tests.machine import needs
 from tests.media.at_home import press_due
 from tests.media.devices import Tone
 from tests.media.from_afar import discussing
@@ -26,7 +24,9 @@ from tests.media.network.routers import PUBLIC, SERVER, Site, council_and_home
 from tests.media.networks import Ear, everywhere
 from tests.media.screens.afar_helpers import picture
 from tests.media.through_hub import Hall, reached
-from tests.pace import PATIENCE, PATIENCE_MS
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [
     pytest.mark.slow,

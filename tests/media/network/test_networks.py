@@ -16,7 +16,6 @@ from playwright.async_api import Page
 from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import CHROMIUM
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.media.at_home import (
@@ -27,7 +26,8 @@ from tests.media.network.helpers import BACK, SLEEP, TONE, a_browser, a_page
 from tests.media.networks import Ear, Network, a_network, everywhere
 from tests.media.pages import touch
 from tests.media.through_hub import Hall, reached
-from tests.pace import Pace
+from tests.support.browsing import CHROMIUM
+from tests.support.pace import Pace
 
 pytestmark = [
     pytest.mark.no_cover,

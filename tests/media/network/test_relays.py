@@ -19,7 +19,6 @@ from hub.meeting.media.admission import Admit
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
-from tests.machine import require
 from tests.media.at_home import (
     opens_microphone,
 )
@@ -29,7 +28,8 @@ from tests.media.pages import talking_browser
 from tests.media.screens.afar_helpers import LISTEN, MOVING, SIZES, Screens, entered, hears
 from tests.media.servers import reachable
 from tests.media.through_hub import a_hall
-from tests.ports import free_port
+from tests.support.machine import require
+from tests.support.ports import free_port
 
 SECRET = "a word that the relay and the hub share"
 WHOM, MINUTES = f"person/{REMOTE}", 60

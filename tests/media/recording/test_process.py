@@ -11,7 +11,6 @@ import pytest
 
 from media.control.messages import InForce
 from media.forwarding.policy import Policy
-from tests.machine import require
 from tests.media import recorded
 from tests.media.control.helpers import A1, ROOT, Hub, data
 from tests.media.devices import MEETING, Device, until
@@ -24,7 +23,8 @@ from tests.media.recording.helpers import (
     said,
     speaking,
 )
-from tests.pace import PATIENCE
+from tests.support.machine import require
+from tests.support.pace import PATIENCE
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]

@@ -13,11 +13,11 @@ from media.forwarding.policy import LEASE_SECONDS
 from media.forwarding.producer import Producer
 from media.recording import writer
 from media.rtp.packet import RtpPacket
-from tests.failures import expects_error
 from tests.media import recorded
 from tests.media.devices import Grey, Tone, until
 from tests.media.taping import EACH, Pips, Taped, taped
-from tests.pace import Pace
+from tests.support.failures import expects_error
+from tests.support.pace import Pace
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, FULL = Track.VOICE, Track.FULL

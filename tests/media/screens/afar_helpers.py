@@ -9,13 +9,13 @@ import pytest_asyncio
 from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
-from tests.browsing import pictured
 from tests.delegate_ui.conftest import RESTED
 from tests.media.engines.helpers import a_tone
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser, touch
 from tests.media.through_hub import Hall, a_hall
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import pictured
+from tests.support.pace import PATIENCE_MS
 
 ARTEFACTS = Path(__file__).resolve().parents[3] / "artefacts/afar"
 SIZES = {"tablet": (1280, 800), "portrait": (800, 1280), "phone": (390, 844)}

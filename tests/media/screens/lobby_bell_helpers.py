@@ -8,9 +8,9 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.sitting.session import OpenSitting
-from tests.browsing import grave, pictured
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY, SITTING, council
 from tests.media.through_hub import Hall
+from tests.support.browsing import grave, pictured
 
 ARTEFACTS = Path(__file__).resolve().parents[3] / "artefacts/door"
 

@@ -10,7 +10,6 @@ from hub.auth.service import Door
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import ApproveMicrophone, CutMicrophone
-from tests.browsing import grave, looks
 from tests.delegate_ui.sitting import (
     CHAIR,
     REMOTE,
@@ -36,6 +35,7 @@ from tests.media.screens.afar_helpers import (
     talking,
 )
 from tests.media.through_hub import Hall, HybridScreen
+from tests.support.browsing import grave, looks
 
 __all__ = ["hall", "screens", "talking"]
 

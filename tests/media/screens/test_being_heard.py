@@ -13,7 +13,6 @@ from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
-from tests.browsing import grave, pictured
 from tests.chair_console.page import gold, press_gold
 from tests.delegate_ui.sitting import CHAIR, PHONG, REMOTE, TECHNICIAN
 from tests.media.at_home import key, opens_microphone, press_due
@@ -24,7 +23,8 @@ from tests.media.screens.wall_sound_helpers import SPEAKER, speaking
 from tests.media.signalling.hearing_helpers import say
 from tests.media.sound_card import MICROPHONE, SoundCard
 from tests.media.through_hub import a_hall
-from tests.pace import PATIENCE
+from tests.support.browsing import grave, pictured
+from tests.support.pace import PATIENCE
 
 pytestmark = [
     pytest.mark.slow,

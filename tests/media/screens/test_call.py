@@ -8,11 +8,11 @@ from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
 from hub.meeting.sitting.session import OpenSitting
-from tests.browsing import ROOT, WHOLE, grave, pictured, started
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.media.at_home import LAPTOP, key
 from tests.media.devices import until
 from tests.media.through_hub import a_hall
+from tests.support.browsing import ROOT, WHOLE, grave, pictured, started
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("bundled"), pytest.mark.timeout(300)]
 

@@ -7,7 +7,6 @@ import pytest
 from hub.auth.service import Door
 from hub.meeting.sitting.sittings import ResumeSitting, SuspendSitting
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, SITTING, TECHNICIAN
 from tests.faults.play import until
 from tests.media.at_home import from_menu
@@ -18,7 +17,8 @@ from tests.media.screens.home_helpers import hall
 from tests.media.screens.places_helpers import sends_the_hall
 from tests.media.sound_card import LOUDSPEAKER, MICROPHONE
 from tests.media.through_hub import Hall
-from tests.pace import PATIENCE
+from tests.support.browsing import grave
+from tests.support.pace import PATIENCE
 
 __all__ = ["hall"]
 pytestmark = [

@@ -33,7 +33,7 @@ from tests.media.screens.home_helpers import NEIGHBOURS, at_the_door
 from tests.media.screens.home_helpers import hall as hall
 from tests.media.screens.home_helpers import pytestmark as pytestmark
 from tests.media.through_hub import Hall, HybridScreen, reached
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 GREYS = {who: 60 + 25 * place for place, who in enumerate(NEIGHBOURS)}
 # Whether so many faces stand there, each with the grey that its owner sends.

@@ -36,7 +36,7 @@ from tests.delegate_ui.sitting import (
 from tests.media.machines import Machine, a_machine, allow_devices
 from tests.media.screens.lobby_bell_helpers import looks_right, sitting
 from tests.media.through_hub import Hall, HybridScreen, a_hall
-from tests.pace import PATIENCE, PATIENCE_MS
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [
     pytest.mark.slow,

@@ -10,13 +10,13 @@ from hub.auth.service import Door
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import pictured
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY
 from tests.media.devices import Grey
 from tests.media.machines import a_machine, glance
 from tests.media.screens.lobby_bell_helpers import ARTEFACTS, looks_right, sitting
 from tests.media.signalling.lobby_frames_helpers import knocks, seen_by, tells
 from tests.media.through_hub import a_hall, reached
+from tests.support.browsing import pictured
 
 pytestmark = [
     pytest.mark.slow,

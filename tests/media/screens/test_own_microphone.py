@@ -16,7 +16,7 @@ from tests.media.pages import touch
 from tests.media.screens.afar_helpers import MOVING, hall
 from tests.media.sound_card import MICROPHONE
 from tests.media.through_hub import Hall
-from tests.pace import PATIENCE, Pace
+from tests.support.pace import PATIENCE, Pace
 
 __all__ = ["hall"]
 pytestmark = [

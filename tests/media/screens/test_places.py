@@ -17,7 +17,6 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.browsing import grave
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (
     CHAIR,
@@ -42,6 +41,7 @@ from tests.media.screens.afar_helpers import screens as screens
 from tests.media.screens.afar_helpers import talking as talking
 from tests.media.screens.places_helpers import sends_the_hall
 from tests.media.through_hub import Hall, HybridScreen, a_hall
+from tests.support.browsing import grave
 
 pytestmark = [
     pytest.mark.slow,

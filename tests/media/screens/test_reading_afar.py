@@ -6,8 +6,6 @@ import pytest
 
 from hub.auth.service import Door
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import grave
-from tests.budgets import TABLETS
 from tests.delegate_ui.conftest import Tablet
 from tests.delegate_ui.reader_budgets_helpers import faults_of
 from tests.delegate_ui.reading import DRAFT, at_page, reads
@@ -23,7 +21,9 @@ from tests.media.screens.afar_helpers import (
     screens,
     talking,
 )
-from tests.office.documents.papers import papers_in
+from tests.office.sessions.documents.papers import papers_in
+from tests.support.browsing import grave
+from tests.support.budgets import TABLETS
 
 __all__ = ["hall", "screens", "talking"]  # fixtures
 

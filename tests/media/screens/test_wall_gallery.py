@@ -12,7 +12,6 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, DISCUSSION, OPERATOR, SITTING, council
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine
@@ -21,6 +20,7 @@ from tests.media.screens.wall_sound_helpers import hall as hall
 from tests.media.screens.wall_sound_helpers import pytestmark as pytestmark
 from tests.media.through_hub import Hall, HybridScreen, reached
 from tests.media.walls import a_wall
+from tests.support.browsing import grave
 
 AFAR = DELEGATES[-8:]
 SPEAKER = AFAR[-1]

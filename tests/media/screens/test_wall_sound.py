@@ -12,7 +12,6 @@ from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.microphones import CutMicrophone
-from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, REMOTE, SITTING, TECHNICIAN, council
 from tests.faults.play import until
 from tests.media.devices import Tone
@@ -23,8 +22,9 @@ from tests.media.screens.wall_sound_helpers import SPEAKER, hall, pytestmark, sp
 from tests.media.sound_card import LOUDSPEAKER
 from tests.media.through_hub import Hall, reached
 from tests.media.walls import Wall, a_wall, browser_with_policy
-from tests.pace import PATIENCE
 from tests.room_display.measuring import cut, lines, overlapping
+from tests.support.browsing import grave
+from tests.support.pace import PATIENCE
 
 __all__ = ["hall", "pytestmark"]
 

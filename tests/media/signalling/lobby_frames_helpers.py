@@ -4,7 +4,7 @@ import json
 
 from tests.delegate_ui.sitting import REMOTE
 from tests.media.through_hub import Hall, HybridScreen
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 async def tells(screen: HybridScreen, frame: str, **fields: object) -> None:

@@ -20,8 +20,8 @@ from tests.media.devices import Grey, Tone
 from tests.media.signalling.hearing_helpers import say
 from tests.media.signalling.through_hub_helpers import A82, BEGUN
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
-from tests.pace import PATIENCE
-from tests.servers import Postgres, RedisServer
+from tests.support.pace import PATIENCE
+from tests.support.servers import Postgres, RedisServer
 
 pytestmark = [
     pytest.mark.slow,

@@ -32,7 +32,7 @@ from tests.media.through_hub import (
     reached,
 )
 from tests.media.transport.stun_helpers import binding_request
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 A82, A83, ROOM = Party(person="A82"), Party(person="A83"), Party(room="hall")

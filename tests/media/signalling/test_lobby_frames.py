@@ -13,7 +13,7 @@ from tests.media.devices import Grey
 from tests.media.from_afar import discussing
 from tests.media.signalling.lobby_frames_helpers import knocks, seen_by, tells
 from tests.media.through_hub import MediaRejected, a_hall, reached
-from tests.servers import Postgres, RedisServer
+from tests.support.servers import Postgres, RedisServer
 
 pytestmark = pytest.mark.slow
 

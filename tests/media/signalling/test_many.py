@@ -16,12 +16,12 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import ApproveMicrophone
-from tests.browsing import WHOLE, started
 from tests.hub.meeting.sentences import CHAIR, people, plan
 from tests.media.devices import Grey, Tone
 from tests.media.pages import FLAGS, BrowserDevice, a_device
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
-from tests.pace import Pace
+from tests.support.browsing import WHOLE, started
+from tests.support.pace import Pace
 
 pytestmark = [
     pytest.mark.alone,

@@ -12,11 +12,11 @@ import pytest
 from hub.addresses import lan_addresses
 from hub.auth.service import Door
 from media.transport.udp import is_taken
-from tests.failures import expects_error
 from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.media.through_hub import a_hall, media_process, reached
-from tests.pace import PATIENCE
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(90)]
 

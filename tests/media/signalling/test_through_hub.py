@@ -20,12 +20,12 @@ from hub.meeting.speaking.microphones import CutMicrophone
 from tests.hub.meeting.media.gates_helpers import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
 from tests.hub.served import DOORS
-from tests.machine import require
 from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.signalling.through_hub_helpers import A82, A83, BEGUN, ROOM, speaking
 from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
-from tests.pace import PATIENCE, Pace
+from tests.support.machine import require
+from tests.support.pace import PATIENCE, Pace
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 NAMED = {"0": "voice", "1": "thumbnail", "2": "full"}

@@ -37,7 +37,7 @@ from tests.media.machines import a_machine
 from tests.media.soak.growth import LEAST_SAMPLES, unexplained
 from tests.media.through_hub import Hall, HybridScreen, a_hall, media_process, reached
 from tests.nghitruong.demo.afar_helpers import enter, hall_hears, moves
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 MINUTES = float(os.environ.get("SOAK_MINUTES", "180"))
 SPEECH_SECONDS = float(os.environ.get("SOAK_SPEECH_SECONDS", min(20, MINUTES / 3)))

@@ -13,7 +13,7 @@ from media.engines.interface import RequestError, SubscribeRequest
 from media.rtp.feedback import KeyFrameRequest, Nack, Remb, SenderInfo
 from media.transport import dtls, rtcp, self_test, versions
 from media.transport.versions import SelfTestFailed
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 async def test_the_installed_versions_keep_the_contract() -> None:

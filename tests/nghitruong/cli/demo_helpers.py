@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 
 def demo(data: Path, *more: str) -> list[str]:

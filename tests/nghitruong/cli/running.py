@@ -13,7 +13,7 @@ from typing import Any
 from urllib.error import HTTPError
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, command
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 STOP_SECONDS = 30
 GONE_SECONDS = PATIENCE

@@ -15,7 +15,7 @@ import pytest
 from hub.record.backups import STAMP, hour_now, new_name
 from tests.hub.served import Hub
 from tests.nghitruong.cli.typed import asked, done, stopped
-from tests.servers import Disk
+from tests.support.servers import Disk
 
 HEAD = re.compile(r"\b[0-9a-f]{64}\b")
 COPY = re.compile(r"nghitruong-\d{8}T\d{6}(-\d+)?")

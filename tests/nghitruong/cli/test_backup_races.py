@@ -11,16 +11,16 @@ from db.engine import write
 from hub import settings as hub_settings
 from hub.auth import recovery
 from hub.record.backups import SHARED_FILES
-from office.admin.backups import extras
-from office.documents.pipeline.erasure import discard, erase
-from office.documents.pipeline.tables import unfinished
-from office.documents.tables import renditions
+from office.administration.admin.backups import extras
 from office.kit.changes import change
 from office.kit.database import backup, backup_files
 from office.kit.files.content import inspect_file, register_files, save_file, storage_key
 from office.kit.files.maintenance import is_needed
 from office.kit.files.store import open_store
 from office.kit.files.tables import attachments, files
+from office.sessions.documents.pipeline.erasure import discard, erase
+from office.sessions.documents.pipeline.tables import unfinished
+from office.sessions.documents.tables import renditions
 from tests.hub.served import closed_port
 from tests.nghitruong.cli.office_backup_helpers import HOA, opened
 from tests.nghitruong.cli.typed import asked, done, stopped

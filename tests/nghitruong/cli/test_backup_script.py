@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, done, stopped
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 SCRIPT = Path(__file__).parents[3] / "deploy" / "backup"
 

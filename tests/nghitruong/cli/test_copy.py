@@ -9,15 +9,15 @@ import pytest
 
 from hub.auth.audit import ActingUser
 from hub.meeting.kinds import Form
-from office.guests.tables import guests
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import empty_text_values
+from office.sessions.guests.tables import guests
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub, closed_port
 from tests.nghitruong.cli.copy_helpers import nghitruong
-from tests.servers import Postgres
+from tests.support.servers import Postgres
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

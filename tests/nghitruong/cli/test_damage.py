@@ -10,13 +10,13 @@ from psycopg.errors import DiskFull, OutOfMemory
 
 from db.engine import LIVE_FILE
 from hub.record.failures import ReadFailure, classify_failure
-from tests.failures import expects_error
 from tests.nghitruong.cli.damage_helpers import PAGE, enlarge, overwrite
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 TIDIED = "ix_office_upload_expires_at"  # no session needs it; a hub reads it when it tidies up
 

@@ -12,7 +12,7 @@ from nghitruong.cli import TemporaryError
 from nghitruong.cli.databases import database_error
 from nghitruong.cli.failures import explain_error
 from tests.nghitruong.cli.typed import asked, stopped
-from tests.servers import Postgres, running
+from tests.support.servers import Postgres, running
 
 pytestmark = pytest.mark.timeout(120)
 SECRET = "geheim"

@@ -10,7 +10,7 @@ from tests.hub.served import Hub
 from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import children_of, gone, running, status_of
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.no_cover]
 

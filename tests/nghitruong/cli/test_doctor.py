@@ -12,12 +12,12 @@ from hub.auth.links import first_administrator
 from hub.settings import load
 from nghitruong.__main__ import main
 from nghitruong.app.application import Application
-from office.admin.health.monitor import HealthMonitor
-from office.documents.pipeline import parts
+from office.administration.admin.health.monitor import HealthMonitor
 from office.kit.database.engine import open_office
 from office.kit.stored_settings import store
+from office.sessions.documents.pipeline import parts
 from tests.hub.served import closed_port, plan
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 
 @pytest.fixture

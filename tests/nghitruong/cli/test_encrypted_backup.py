@@ -15,12 +15,12 @@ from hub import settings
 from hub.auth import keys, recovery, restores
 from hub.record import backups, disks, encrypted_backups
 from hub.record.encryption import CHUNK_BYTES, EncryptedFiles
-from office.centre.api_keys.keys import add as add_api_key
-from office.centre.api_keys.keys import find_valid
-from office.centre.api_keys.tables import api_keys
-from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import change
 from office.kit.files.content import save_file, storage_key
+from office.oversight.centre.api_keys.keys import add as add_api_key
+from office.oversight.centre.api_keys.keys import find_valid
+from office.oversight.centre.api_keys.tables import api_keys
+from office.sessions.documents.tables import documents, pages, renditions, versions
 from tests.nghitruong.cli.encrypted_backup_helpers import attach, back_up, damaged, files_in
 from tests.nghitruong.cli.office_backup_helpers import HOA, SCAN, everything, opened, work
 from tests.nghitruong.cli.office_backup_helpers import data as data

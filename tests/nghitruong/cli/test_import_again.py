@@ -18,10 +18,10 @@ from tests.hub.served import Hub
 from tests.nghitruong.cli.import_helpers import events
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.office.secretariat import ONE, secretariat
-from tests.office.session.importing.lists import LIST, PROGRAMME, UNSURE
-from tests.office.session.importing.views_helpers import session_file
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.office.sessions.session.importing.lists import LIST, PROGRAMME, UNSURE
+from tests.office.sessions.session.importing.views_helpers import session_file
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 def imports(data: Path, texts: list[str], *more: str) -> CompletedProcess[str]:

@@ -17,7 +17,7 @@ from hub.record import disks
 from hub.record.backups import list_backups
 from nghitruong.cli import load_office_settings
 from nghitruong.cli.recovery import install_confirmed
-from office.admin.backups import extras, restoring
+from office.administration.admin.backups import extras, restoring
 from office.kit.stored_settings import store
 from tests.nghitruong.cli.office_backup_helpers import opened
 from tests.nghitruong.cli.typed import asked, done, stopped

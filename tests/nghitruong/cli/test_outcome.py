@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, done, stopped
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 VOTE = {"kind": "vote", "rule": "majority_of_total", "total": 85, "present": 80, "for": 61,
         "against": 10, "abstain": 9}  # fmt: skip

@@ -13,7 +13,7 @@ from media.clips.workspace import Workspace
 from office.kit.priority import NICE
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording
-from tests.office.record.recordings.recorded import held, recorded
+from tests.office.decisions.record.recordings.recorded import held, recorded
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 LITTLE = 200_000  # bytes a file may have, where the disk is to be full

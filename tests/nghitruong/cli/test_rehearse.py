@@ -23,8 +23,8 @@ from tests.hub.served import Hub, closed_port
 from tests.nghitruong.cli.running import Running, children_of, gone, running
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.office.secretariat import read_pdf
-from tests.pace import Pace
-from tests.ports import free_port
+from tests.support.pace import Pace
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(150)]
 

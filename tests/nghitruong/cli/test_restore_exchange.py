@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from office.exchange.tables import inbox, outbox
 from office.kit.database.engine import open_office
+from office.papers.exchange.tables import inbox, outbox
 from tests.nghitruong.cli.typed import asked, done
 
 WARNING = "document exchange"

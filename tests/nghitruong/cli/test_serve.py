@@ -9,7 +9,7 @@ import pytest
 from tests.hub.forked import run_command
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import ENVIRONMENT, stopped
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.no_cover]
 

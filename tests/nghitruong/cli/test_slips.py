@@ -16,12 +16,12 @@ from db import journal, waiting
 from hub.systemd import RESTART_SECONDS, STOPPED
 from tests.hub.forked import run_command
 from tests.hub.served import Hub, closed_port
-from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, stopped, typed
-from tests.pace import PATIENCE, Pace
-from tests.ports import free_port
-from tests.servers import AS_ROOT, Disk, wait_until
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE, Pace
+from tests.support.ports import free_port
+from tests.support.servers import AS_ROOT, Disk, wait_until
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 

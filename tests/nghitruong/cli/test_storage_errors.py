@@ -15,10 +15,10 @@ import pytest
 from db.engine import live_engine
 from db.migrate import upgrade
 from tests.hub.served import Hub
-from tests.machine import needs
 from tests.nghitruong.cli.typed import asked, done, stopped
-from tests.pace import PATIENCE
-from tests.servers import Disk, Postgres
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.servers import Disk, Postgres
 
 STRANGER = pwd.getpwnam("nobody")
 

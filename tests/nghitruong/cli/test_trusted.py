@@ -4,7 +4,7 @@ import ssl
 
 import pytest
 
-from office.signing.keys.file import trial_key
+from office.papers.signing.keys.file import trial_key
 from tests.nghitruong.cli.typed import asked, done
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 
 from nghitruong.__main__ import main
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 ENVIRONMENT = {"NGHITRUONG_LANGUAGE": "en", "PYTHONUTF8": "1"}
 SECONDS = PATIENCE

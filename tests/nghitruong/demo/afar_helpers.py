@@ -10,7 +10,7 @@ from tests.delegate_ui.conftest import RESTED
 from tests.media.devices import until
 from tests.media.machines import allow_devices, glance
 from tests.media.screens.afar_helpers import entered
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 FRAMES = """Math.max(0, ...[...document.querySelectorAll("video")]
   .filter((one) => one.videoWidth === 960 && one.checkVisibility())

@@ -29,8 +29,8 @@ from tests.media.screens.afar_helpers import picture
 from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.demo.afar_helpers import enter, hall_hears, moves
-from tests.pace import PATIENCE, PATIENCE_MS
-from tests.ports import free_port
+from tests.support.pace import PATIENCE, PATIENCE_MS
+from tests.support.ports import free_port
 
 pytestmark = [
     pytest.mark.slow,

@@ -7,7 +7,7 @@ import pytest
 from hub.app.devices import DeviceKey, MissingDevices
 from nghitruong.demo.web import arrival
 from tests.nghitruong.cli.running import running
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 
 @pytest.mark.slow

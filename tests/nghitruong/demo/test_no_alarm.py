@@ -8,7 +8,7 @@ from nghitruong.demo.web.pages import MAIN_ROLES, OTHER_ROLES
 from tests.chair_console.page import settled
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.demo.start_page_helpers import button, visitor
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 pytestmark = [
     pytest.mark.slow,

@@ -13,12 +13,12 @@ from nghitruong.demo.office import registry
 from office.kit.hooks import DEMO_DATA
 from office.kit.registry import implementations_of, job_kinds
 from office.kit.slice import Slice
-from office.outgoing.hooks import TYPED_NUMBERS
-from office.outgoing.series import TYPE_CODES, USUAL_CODES, next_number
-from office.outgoing.tables import outgoing
-from office.registers.notation import number_key
-from tests.pace import PATIENCE
+from office.papers.outgoing.hooks import TYPED_NUMBERS
+from office.papers.outgoing.series import TYPE_CODES, USUAL_CODES, next_number
+from office.papers.outgoing.tables import outgoing
+from office.papers.registers.notation import number_key
 from tests.pictures.council import CLERK, Council, prepared, serving
+from tests.support.pace import PATIENCE
 
 
 def test_all_data_and_jobs_belong_to_a_slice():

@@ -12,14 +12,14 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.settings import load
 from nghitruong.demo.links import DemoLinks, DisplayLink
 from nghitruong.demo.web.pages import DemoPages, is_local
-from tests.browsing import faults_on
 from tests.chair_console.page import settled
 from tests.hub.served import PatientScreen
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.demo.start_page_helpers import button, visitor
-from tests.pace import PATIENCE_MS
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.browsing import faults_on
+from tests.support.pace import PATIENCE_MS
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

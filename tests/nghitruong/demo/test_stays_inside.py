@@ -4,10 +4,10 @@ import sys
 
 import pytest
 
-from tests.machine import needs
-from tests.pace import PATIENCE
-from tests.real_models import install_real_model
-from tests.sealed import OWN_ADDRESS, STAND_IN, run_sealed
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.real_models import install_real_model
+from tests.support.sealed import OWN_ADDRESS, STAND_IN, run_sealed
 
 pytestmark = [pytest.mark.no_cover, needs("tracing")]
 

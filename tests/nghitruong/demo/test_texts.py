@@ -7,7 +7,7 @@ import pytest
 
 from nghitruong.demo import texts
 from nghitruong.demo.story import demonstration_plan
-from tests.browsing import ROOT
+from tests.support.browsing import ROOT
 
 
 @pytest.mark.parametrize(

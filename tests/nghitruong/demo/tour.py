@@ -14,19 +14,19 @@ from hub.meeting.base import SECOND
 from hub.meeting.media.clips import Made
 from hub.settings import Settings
 from nghitruong.demo.office.speech_sound import FOLDER
+from office.decisions.library.search.meaning import count_unencoded
+from office.decisions.library.slice import SEARCH
+from office.decisions.library.tables import vectors
+from office.decisions.record.loader import account_in
+from office.decisions.record.recordings.storage import RecordingFolder
+from office.decisions.record.transcripts.speeches import speeches_of
+from office.decisions.record.transcripts.tables import Origin, transcripts
 from office.kit.database.engine import open_office
 from office.kit.jobs.tables import ACTIVE, State, jobs
-from office.library.search.meaning import count_unencoded
-from office.library.slice import SEARCH
-from office.library.tables import vectors
-from office.ml_models.store import installed_folder
-from office.record.loader import account_in
-from office.record.recordings.storage import RecordingFolder
-from office.record.transcripts.speeches import speeches_of
-from office.record.transcripts.tables import Origin, transcripts
+from office.text.ml_models.store import installed_folder
 from tests.nghitruong.cli.running import running
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 SECONDS = 10 * PATIENCE
 

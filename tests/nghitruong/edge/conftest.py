@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub
 from tests.nghitruong.edge.edges import Edge, an_edge, let_edges_read, prefix_of
-from tests.servers import Postgres, RedisServer
+from tests.support.cluster import a_cluster
+from tests.support.servers import Postgres, RedisServer
 
 
 class Halls(NamedTuple):

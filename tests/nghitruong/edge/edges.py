@@ -16,9 +16,9 @@ from hub.auth.service import Door
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
 from tests.hub.served import STOP_SECONDS, Hub, Launch, PatientScreen, Process
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import RedisServer, wait_until
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import RedisServer, wait_until
 
 READY_SECONDS = PATIENCE
 USER, PASSWORD = "edge", "only-the-feed"

@@ -25,8 +25,8 @@ from tests.hub.crowd import all_see, open_vote, prepare_vote
 from tests.hub.meeting.sentences import CHAIR
 from tests.nghitruong.edge.conftest import Halls
 from tests.nghitruong.edge.edges import TOKEN, let_edges_read, prefix_of, wall
-from tests.pace import Pace
-from tests.servers import RedisServer, running, wait_until
+from tests.support.pace import Pace
+from tests.support.servers import RedisServer, running, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

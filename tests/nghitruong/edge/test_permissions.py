@@ -25,8 +25,8 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import Hub
 from tests.nghitruong.edge.conftest import Halls
 from tests.nghitruong.edge.edges import Edge, let_edges_read, prefix_of, wall
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

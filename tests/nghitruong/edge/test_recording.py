@@ -19,8 +19,8 @@ from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen, media_process
 from tests.nghitruong.edge.conftest import Halls
 from tests.nghitruong.edge.edges import Edge, wall
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

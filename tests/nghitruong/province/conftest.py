@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.machine import require
 from tests.nghitruong.province.served import a_province
+from tests.support.machine import require
 
 
 @pytest.fixture

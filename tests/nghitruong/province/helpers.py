@@ -6,7 +6,7 @@ from contextlib import closing
 from db.engine import LIVE_FILE
 from hub.auth import restores
 from hub.auth.service import Door
-from office.exchange.ends.axis import AxisEnd
+from office.papers.exchange.ends.axis import AxisEnd
 from tests.hub.meeting.sentences import CLERK, plan
 
 

@@ -26,9 +26,9 @@ from nghitruong.province.records import State
 from nghitruong.province.status import CouncilStatus
 from office.kit.council.profile import CouncilLevel
 from tests.hub.served import Hub, PatientScreen
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import children, wait_until
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import children, wait_until
 
 
 class ServedProvince:

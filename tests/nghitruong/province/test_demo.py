@@ -11,10 +11,10 @@ import httpx
 import pytest
 
 from db.engine import OFFICE_FILE
-from tests.machine import needs
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [
     pytest.mark.slow,

@@ -13,16 +13,16 @@ from hub.auth.service import Door
 from hub.clock import machine_time
 from hub.web.access import Everyone
 from nghitruong.province.council_tasks import open_databases
-from office.centre.api_keys import keys
+from office.administration.profile.operations import switch_modules
+from office.administration.profile.rules import NEEDS
 from office.kit.changes import change
-from office.profile.operations import switch_modules
-from office.profile.rules import NEEDS
+from office.oversight.centre.api_keys import keys
 from office.routes import page_table
 from portal.application import pages
 from portal.data_api.part import OPERATIONS, PATH
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, plan
-from tests.machine import require
 from tests.nghitruong.province.served import a_province
+from tests.support.machine import require
 
 pytestmark = [
     pytest.mark.slow,

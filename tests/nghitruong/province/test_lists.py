@@ -12,8 +12,8 @@ from nghitruong.province.actions import Action, _read_entries
 from nghitruong.province.commune_list import read_file, read_lines
 from nghitruong.province.records import host_name
 from office.kit.council.profile import CouncilLevel
-from office.kit.tables.problems import Unreadable
-from tests.scanner import MARK, imitation
+from office.kit.tabular.problems import Unreadable
+from tests.support.scanner import MARK, imitation
 
 COMMUNE, WARD, ZONE = CouncilLevel.COMMUNE, CouncilLevel.WARD, CouncilLevel.ZONE
 

@@ -12,12 +12,12 @@ from hub import settings
 from hub.auth import accounts, recovery, restores
 from hub.catalogue import text
 from nghitruong.__main__ import main
-from office.exchange.edxml.messages import Organ
-from office.exchange.edxml.writer import serialize_message
-from office.exchange.ends.port import Away, Rejected
-from tests.failures import expects_error
+from office.papers.exchange.edxml.messages import Organ
+from office.papers.exchange.edxml.writer import serialize_message
+from office.papers.exchange.ends.port import Away, Rejected
 from tests.nghitruong.province.helpers import assert_restored, end_of, events_in, with_session
-from tests.office.exchange.edxml.samples import DOCUMENT
+from tests.office.papers.exchange.edxml.samples import DOCUMENT
+from tests.support.failures import expects_error
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(600)]
 

@@ -11,8 +11,8 @@ from nghitruong.province import settings as province_settings
 from nghitruong.province.page import TechnicianPage
 from nghitruong.province.province import Province
 from nghitruong.province.sign_in import SignIn
-from tests.browsing import QUICK, faults_on, pictured, started
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import QUICK, faults_on, pictured, started
+from tests.support.pace import PATIENCE_MS
 
 ORIGIN = "https://quan-tri.hdnd.example"
 PASSWORD = "mot mat khau that dai"

@@ -13,12 +13,12 @@ from hub.record import backups
 from nghitruong.__main__ import main
 from nghitruong.province import records, settings
 from nghitruong.province.records import State
-from tests.failures import expects_error
-from tests.machine import require
 from tests.nghitruong.province.helpers import assert_restored, end_of, events_in, with_session
 from tests.nghitruong.province.served import a_province
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.failures import expects_error
+from tests.support.machine import require
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(600)]
 

@@ -19,8 +19,8 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote
 from office.kit.jobs.slots import GRANTED, WANTED
 from tests.hub.meeting.sentences import CHAIR
-from tests.pace import PATIENCE
-from tests.servers import children, wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import children, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

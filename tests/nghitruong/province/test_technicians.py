@@ -20,9 +20,9 @@ from nghitruong.province.page import TechnicianPage
 from nghitruong.province.province import Province
 from nghitruong.province.sign_in import SignIn
 from tests.hub.auth.hall import START
-from tests.machine import needs
-from tests.office.admin.audit.collector import Collector
-from tests.office.admin.audit.reading import csv_rows
+from tests.office.administration.admin.audit.collector import Collector
+from tests.office.administration.admin.audit.reading import csv_rows
+from tests.support.machine import needs
 
 ORIGIN = "https://quan-tri.hdnd.example"
 PASSWORD = "Mật khẩu số 1 dài"

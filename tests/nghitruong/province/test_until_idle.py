@@ -9,15 +9,15 @@ import pytest
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from hub.clock import machine_time
-from office.exchange.outbox import note_link
-from office.exchange.tables import copies, inbox
 from office.kit.jobs.queue import start_of_day
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.wake import next_wake
 from office.kit.notices.mail import sending_time
-from tests.office.exchange.councils import rounds, two_councils
+from office.papers.exchange.outbox import note_link
+from office.papers.exchange.tables import copies, inbox
 from tests.office.kit.register.stock import on_sqlite
-from tests.pace import PATIENCE
+from tests.office.papers.exchange.councils import rounds, two_councils
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, on_sqlite, pytest.mark.timeout(180)]
 WORK = """

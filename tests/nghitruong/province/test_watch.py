@@ -20,8 +20,8 @@ from nghitruong.province.province import Province
 from nghitruong.province.records import Report, State
 from nghitruong.province.status import province_status
 from office.kit.council.profile import CouncilLevel
-from tests.failures import expects_error
-from tests.office.members.council import Postbox
+from tests.office.sessions.members.council import Postbox
+from tests.support.failures import expects_error
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from nghitruong.province import workers
 from office.kit.jobs import JobKind, enqueue, slots, worker
 from office.kit.jobs.queue import give_way
 from office.kit.jobs.tables import jobs
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 class Server:

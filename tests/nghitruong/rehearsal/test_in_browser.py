@@ -12,10 +12,10 @@ from db.engine import read_only_engine
 from hub.meeting.registry import decode_event
 from hub.meeting.votes.ballots import BallotCast
 from nghitruong.rehearsal.notes import Phase, TabletShowed, Told, notes_of_kind, read_notes
-from tests.browsing import ROOT, pictured_now
 from tests.nghitruong.cli.running import Running, running
-from tests.pace import PATIENCE_MS, Pace
-from tests.ports import free_port
+from tests.support.browsing import ROOT, pictured_now
+from tests.support.pace import PATIENCE_MS, Pace
+from tests.support.ports import free_port
 
 pytestmark = pytest.mark.timeout(150)
 

@@ -4,11 +4,11 @@ import unicodedata
 
 import pytest
 
+from office.decisions.library.reading.acts import read_act
+from office.decisions.library.reading.citations import find_citations
+from office.decisions.record.resolutions.effect import name_in
 from office.kit.act_numbers import find_numbers, normalize_number, spell_numbers
 from office.kit.search.question import parse_question
-from office.library.reading.acts import read_act
-from office.library.reading.citations import find_citations
-from office.record.resolutions.effect import name_in
 
 NUMBER = "05/2021/NQ-HĐND"
 SPELLINGS = (

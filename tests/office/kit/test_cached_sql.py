@@ -3,9 +3,9 @@
 import re
 
 from hub.auth.posts import Post, PostRole
+from office.casework.tasks.permissions import assigned_to, readable
 from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
 from office.kit.rights import Actor
-from office.tasks.permissions import assigned_to, readable
 
 
 def test_a_condition_follows_the_workspace():

@@ -14,7 +14,7 @@ from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.download import make_file
 from tests.hub.served import a_hub
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 def maker() -> tuple[int, int]:

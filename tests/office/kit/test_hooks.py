@@ -3,8 +3,8 @@
 from office.kit.hooks import Hook
 from office.kit.registry import implementations_of
 from office.kit.slice import Slice
-from office.outgoing.scans import SIGNED_UPLOAD
-from office.signing.outside import check_upload
+from office.papers.outgoing.scans import SIGNED_UPLOAD
+from office.papers.signing.outside import check_upload
 
 
 def test_a_hook_finds_only_its_own_implementations():

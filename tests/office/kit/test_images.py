@@ -6,9 +6,9 @@ import pypdfium2 as pdfium
 import pytest
 from PIL import Image
 
-from office.documents.rendering.photos import bind
-from office.official.pictures import bare_photos, icon
-from office.signing.pdf.views import ink_of
+from office.papers.signing.pdf.views import ink_of
+from office.sessions.documents.rendering.photos import bind
+from office.text.official.pictures import bare_photos, icon
 from tests.office.kit.helpers import phone_photo
 
 

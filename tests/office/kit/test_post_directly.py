@@ -8,10 +8,10 @@ from threading import Thread
 import pytest
 
 from hub.settings import Settings
-from office.exchange.ends.axis import AxisEnd
-from office.exchange.ends.port import Away, Rejected, Unanswered
-from office.feedback.messages.gateway import send_text
+from office.casework.feedback.messages.gateway import send_text
 from office.kit.jobs import Retry
+from office.papers.exchange.ends.axis import AxisEnd
+from office.papers.exchange.ends.port import Away, Rejected, Unanswered
 
 
 class Handler(BaseHTTPRequestHandler):

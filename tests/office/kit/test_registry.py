@@ -17,9 +17,9 @@ from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.routes import build_routes, office_routes, page_table
 from office.slices import SECRECY_SLICES, SLICES
-from tests.failures import expects_error
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import House
+from tests.support.failures import expects_error
 
 
 @pytest.fixture

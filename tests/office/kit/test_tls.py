@@ -12,10 +12,10 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
-from office.exchange.ends.port import Away
-from office.exchange.ends.transport import Server
 from office.kit.connections import ServiceError, http
 from office.kit.connections.tls import tls_context
+from office.papers.exchange.ends.port import Away
+from office.papers.exchange.ends.transport import Server
 
 
 class Handler(BaseHTTPRequestHandler):

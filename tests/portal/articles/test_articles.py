@@ -8,11 +8,11 @@ from lxml.html import fromstring
 from hub.meeting.base import SECOND
 from office.kit.changes import change
 from office.kit.council.store import save
-from office.news import operations
-from office.news.queries import get_draft
+from office.public.news import operations
+from office.public.news.queries import get_draft
 from tests.hub.auth.hall import THE_HUB
-from tests.office.news.editing import edit, figure, press, publish
-from tests.office.publishing.published import published
+from tests.office.public.news.editing import edit, figure, press, publish
+from tests.office.public.publishing.published import published
 
 
 def titles(citizen, path):

@@ -17,7 +17,7 @@ from tests.hub.meeting.sentences import CHAIR, TECHNICIAN, items, plan
 from tests.media.devices import Grey, Tone
 from tests.media.signalling.through_hub_helpers import BEGUN, ROOM
 from tests.media.through_hub import a_hall, reached
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 SECONDS = 120
 ITEM = items()[0].id

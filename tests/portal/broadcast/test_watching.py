@@ -14,15 +14,15 @@ from bench.broadcast_camera import Noise
 from hub.meeting.media.gates import Track
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
-from tests.browsing import CHROMIUM
 from tests.hub.meeting.sentences import CLERK
-from tests.machine import require
 from tests.media.devices import RATE, SAMPLES, Grey, Tone
-from tests.office.record.recordings.recorded import HERE
-from tests.office.record.transcripts.conftest import model
-from tests.office.record.transcripts.reciting import spoken
+from tests.office.decisions.record.recordings.recorded import HERE
+from tests.office.decisions.record.transcripts.conftest import model
+from tests.office.decisions.record.transcripts.reciting import spoken
 from tests.portal.broadcast.helpers import SECONDS, a_council, loopback
 from tests.portal.live.published import publish
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import require
 
 __all__ = ["loopback", "model"]
 pytestmark = [

@@ -8,14 +8,14 @@ from playwright.async_api import async_playwright, expect
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import ResumeSitting, SuspendSitting
-from office.documents.tables import paper_items
-from office.publishing.editions import withdraw
+from office.public.publishing.editions import withdraw
+from office.sessions.documents.tables import paper_items
 from portal.broadcast.storage import Shelf
-from tests.browsing import CHROMIUM
 from tests.hub.meeting.sentences import items
-from tests.machine import needs
 from tests.portal.broadcast.helpers import ITEM, SECONDS, a_council, loopback
 from tests.portal.live.published import publish
+from tests.support.browsing import CHROMIUM
+from tests.support.machine import needs
 
 __all__ = ["loopback"]
 

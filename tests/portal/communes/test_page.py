@@ -6,13 +6,13 @@ from msgspec.structs import replace
 from playwright.sync_api import expect
 
 from db.engine import write
-from office.exchange.axis_list import REFRESH
-from office.exchange.ends.folder import DIRECTORY
 from office.kit.jobs import enqueue
-from tests.office.exchange.province import AN_HOA, PROVINCE, STRANGER, TAN_PHU
+from office.papers.exchange.axis_list import REFRESH
+from office.papers.exchange.ends.folder import DIRECTORY
 from tests.office.in_browser_helpers import look_at
 from tests.office.kit.register.stock import on_sqlite
-from tests.pace import PATIENCE_MS
+from tests.office.papers.exchange.province import AN_HOA, PROVINCE, STRANGER, TAN_PHU
+from tests.support.pace import PATIENCE_MS
 
 
 def list_communes(house, folder) -> None:

@@ -2,15 +2,15 @@
 
 import pytest
 
-from office.publishing.outcomes.erasure import erase_lost
-from office.publishing.tables import editions
-from office.record.life.tables import entered
-from office.supervision import hooks
-from office.supervision.rules import Kind
-from office.supervision.tables import supervisions
-from office.tasks.passages import Origin
-from tests.office.publishing.council import portal_on, soon
-from tests.office.supervision.helpers import (
+from office.casework.tasks.passages import Origin
+from office.decisions.record.life.tables import entered
+from office.oversight.supervision import hooks
+from office.oversight.supervision.rules import Kind
+from office.oversight.supervision.tables import supervisions
+from office.public.publishing.outcomes.erasure import erase_lost
+from office.public.publishing.tables import editions
+from tests.office.casework.tasks.workshop import Workshop
+from tests.office.oversight.supervision.helpers import (
     CONCLUDED,
     CONCLUSION,
     ONE,
@@ -20,7 +20,7 @@ from tests.office.supervision.helpers import (
     said,
     send,
 )
-from tests.office.tasks.workshop import Workshop
+from tests.office.public.publishing.council import portal_on, soon
 from tests.portal.conclusions.helpers import publish
 
 pytestmark = pytest.mark.slow

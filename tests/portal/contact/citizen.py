@@ -2,9 +2,9 @@
 
 import re
 
-from office.citizen_inbox.tables import items
+from office.public.citizen_inbox.tables import items
 from tests.office.forms import filled
-from tests.office.registers.desk import fill
+from tests.office.papers.registers.desk import fill
 
 INBOX = "/office/inbox"
 SENDER = {"name": "Kiều Thị Xuyến", "phone": "0987650321"}

@@ -3,11 +3,11 @@
 from datetime import date
 from io import BytesIO
 
+from office.casework.petitions import store as register
+from office.casework.petitions.evaluation.operations import judge
+from office.casework.petitions.tables import answers
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
-from office.petitions import store as register
-from office.petitions.evaluation.operations import judge
-from office.petitions.tables import answers
 from tests.portal.contact.citizen import PDF
 from tests.portal.phone.land import from_camera
 

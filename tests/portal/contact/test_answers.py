@@ -3,22 +3,22 @@
 import pytest
 
 from hub.clock import localtime
-from office.citizen_inbox.reception import reception
-from office.delegate_messages import operations as messages
-from office.delegate_messages import queries
-from office.delegate_messages.rules import TRACK
-from office.petitions.evaluation.operations import give_back
-from office.petitions.likeness import lineage
-from office.petitions.tables import petitions
-from office.publishing import editions
-from office.publishing.meetings.offers import draft_of
-from office.publishing.meetings.public import MEETINGS, Meeting
-from office.submissions import store
-from office.submissions.codes import code_of
-from office.submissions.tables import submissions
-from tests.office.citizen_inbox.views_helpers import KEY, close_ended
-from tests.office.petitions.likeness.said import raised
-from tests.office.registers.desk import fill
+from office.casework.petitions.evaluation.operations import give_back
+from office.casework.petitions.likeness import lineage
+from office.casework.petitions.tables import petitions
+from office.public.citizen_inbox.reception import reception
+from office.public.delegate_messages import operations as messages
+from office.public.delegate_messages import queries
+from office.public.delegate_messages.rules import TRACK
+from office.public.publishing import editions
+from office.public.publishing.meetings.offers import draft_of
+from office.public.publishing.meetings.public import MEETINGS, Meeting
+from office.public.submissions import store
+from office.public.submissions.codes import code_of
+from office.public.submissions.tables import submissions
+from tests.office.casework.petitions.likeness.said import raised
+from tests.office.papers.registers.desk import fill
+from tests.office.public.citizen_inbox.views_helpers import KEY, close_ended
 from tests.portal.contact.citizen import SENDER, took
 from tests.portal.contact.helpers import accept_answer
 from tests.portal.sending import look_up, send_form

@@ -6,18 +6,18 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from office.feedback import answers, dispatch
+from office.casework.feedback import answers, dispatch
+from office.casework.letters import operations as letters
+from office.casework.letters.rules import Act
+from office.casework.petitions import store as petitions
+from office.casework.petitions.answering import operations as answering
+from office.casework.petitions.evaluation.operations import judge
+from office.casework.petitions.tables import answers as petition_answers
 from office.kit.council.store import save
-from office.letters import operations as letters
-from office.letters.rules import Act
-from office.petitions import store as petitions
-from office.petitions.answering import operations as answering
-from office.petitions.evaluation.operations import judge
-from office.petitions.tables import answers as petition_answers
-from tests.browsing import faults, pictured_now
-from tests.pace import PATIENCE_MS
 from tests.portal.contact.citizen import INBOX, PDF, WRITER, took
 from tests.portal.phone.land import from_camera, settled
+from tests.support.browsing import faults, pictured_now
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240), pytest.mark.usefixtures("citizen")]
 PHONE = {"width": 390, "height": 844}

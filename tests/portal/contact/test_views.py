@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from office.citizen_inbox import operations
-from office.citizen_inbox.tables import items
 from office.kit.council.store import save
-from office.submissions.files import read_sealed
-from office.submissions.tables import submission_files, submissions
+from office.public.citizen_inbox import operations
+from office.public.citizen_inbox.tables import items
+from office.public.submissions.files import read_sealed
+from office.public.submissions.tables import submission_files, submissions
 from tests.office.kit.helpers import phone_photo
 from tests.portal.contact.citizen import PDF, WRITER, Citizen, switch
 from tests.portal.phone.land import from_camera

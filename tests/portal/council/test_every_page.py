@@ -10,12 +10,12 @@ import httpx
 import pytest
 
 from bench.pages import reached
-from tests.browsing import faults
-from tests.machine import needs
 from tests.nghitruong.cli.running import running
-from tests.pace import PATIENCE
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.browsing import faults
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 

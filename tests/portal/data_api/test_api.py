@@ -4,12 +4,12 @@ import pytest
 from jsonschema import validate
 from openapi_spec_validator import validate as validate_openapi
 
-from office.centre.api_keys import keys
-from office.centre.periodic import snapshot
-from office.centre.periods import PROVINCE, YEAR, Period
-from office.centre.rules import Work
-from office.feedback import answers, dispatch
-from office.feedback.rules import Reason
+from office.casework.feedback import answers, dispatch
+from office.casework.feedback.rules import Reason
+from office.oversight.centre.api_keys import keys
+from office.oversight.centre.periodic import snapshot
+from office.oversight.centre.periods import PROVINCE, YEAR, Period
+from office.oversight.centre.rules import Work
 
 V1 = "/api/data/v1"
 

@@ -9,14 +9,14 @@ from msgspec.structs import replace
 
 from hub.clock import HALL_ZONE
 from hub.meeting.base import SECOND
+from office.casework.letters.reception import schedule
+from office.casework.petitions.meetings import store
+from office.casework.petitions.meetings.rules import Stage
+from office.council.places.tables import communes
+from office.council.roster import operations
+from office.council.roster.rules import Delegate, Position
 from office.kit.derived_columns import derived_values
-from office.letters.reception import schedule
-from office.petitions.meetings import store
-from office.petitions.meetings.rules import Stage
-from office.places.tables import communes
-from office.publishing.sessions.public import delegate_key
-from office.roster import operations
-from office.roster.rules import Delegate, Position
+from office.public.publishing.sessions.public import delegate_key
 
 BOX = "//*[@class='pn you']"
 OVERVIEW = "/office/publishing?kind=meetings"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.office.consultations.consulting import Consulting
-from tests.office.documents.papers import Papers
+from tests.office.public.consultations.consulting import Consulting
+from tests.office.sessions.documents.papers import Papers
 
 
 @pytest.fixture

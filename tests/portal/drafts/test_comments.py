@@ -11,19 +11,19 @@ from db.engine import write
 from hub.auth.service import DAY
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.consultations.tables import answers, comments, texts
-from office.consultations.track import TRACK
-from office.deleting.related import withdraw
-from office.documents.operations import address, mark_paper_item
-from office.documents.pipeline import erase
-from office.documents.redaction.tables import public_copies
-from office.documents.tables import versions
+from office.administration.deleting.related import withdraw
 from office.kit.citizen_words import Part
-from office.publishing import editions
-from office.publishing.tables import annulled_votes
-from office.submissions.tables import submissions
-from tests.office.consultations.consulting import Consulting
-from tests.office.publishing.published import published, sat
+from office.public.consultations.tables import answers, comments, texts
+from office.public.consultations.track import TRACK
+from office.public.publishing import editions
+from office.public.publishing.tables import annulled_votes
+from office.public.submissions.tables import submissions
+from office.sessions.documents.operations import address, mark_paper_item
+from office.sessions.documents.pipeline import erase
+from office.sessions.documents.redaction.tables import public_copies
+from office.sessions.documents.tables import versions
+from tests.office.public.consultations.consulting import Consulting
+from tests.office.public.publishing.published import published, sat
 from tests.portal.drafts.helpers import act
 from tests.portal.outcomes import read
 from tests.portal.sending import look_up, receipt_code, send_form

@@ -2,7 +2,7 @@
 
 import pytest
 
-from office.consultations.tables import answers
+from office.public.consultations.tables import answers
 from tests.portal.drafts.helpers import act
 from tests.portal.outcomes import read
 from tests.portal.sending import look_up, receipt_code, send_form

@@ -8,15 +8,15 @@ import pytest
 import vobject
 from msgspec.structs import replace
 
+from office.council.places.tables import communes
+from office.decisions.record.life.tables import entered, links
 from office.kit.derived_columns import derived_values, empty_text_values
-from office.ledger.sync import follow
-from office.ledger.tables import promises
-from office.places.tables import communes
-from office.publishing.meetings.public import MEETINGS, Meeting
-from office.publishing.sessions.public import SESSIONS
-from office.record.life.tables import entered, links
-from tests.office.ledger import hall
-from tests.office.publishing.published import published
+from office.oversight.ledger.sync import follow
+from office.oversight.ledger.tables import promises
+from office.public.publishing.meetings.public import MEETINGS, Meeting
+from office.public.publishing.sessions.public import SESSIONS
+from tests.office.oversight.ledger import hall
+from tests.office.public.publishing.published import published
 from tests.portal import outcomes
 from tests.portal.opendata.helpers import publish
 from tests.portal.opendata.judges import assert_readable

@@ -5,16 +5,16 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import replace
 
-from office.calendars.tables import choices, lines
 from office.kit.derived_columns import empty_text_values
-from office.publishing import editions
-from office.publishing.editions import EditionDraft
-from office.publishing.meetings.offers import draft_of
-from office.publishing.meetings.public import MEETINGS, Meeting
-from office.publishing.sessions.public import SESSIONS, Session
-from office.publishing.sessions.shapes import Minutes
-from office.publishing.weeks.public import WEEKS, Line, Week
-from tests.office.publishing.published import published
+from office.planning.calendars.tables import choices, lines
+from office.public.publishing import editions
+from office.public.publishing.editions import EditionDraft
+from office.public.publishing.meetings.offers import draft_of
+from office.public.publishing.meetings.public import MEETINGS, Meeting
+from office.public.publishing.sessions.public import SESSIONS, Session
+from office.public.publishing.sessions.shapes import Minutes
+from office.public.publishing.weeks.public import WEEKS, Line, Week
+from tests.office.public.publishing.published import published
 from tests.portal.finder.helpers import hits
 
 

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from office.feedback import answers, store
-from office.feedback.rules import State
-from office.feedback.tables import cases
+from office.casework.feedback import answers, store
+from office.casework.feedback.rules import State
+from office.casework.feedback.tables import cases
 from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows
 from portal.finder.index import MOST_OF_A_PART

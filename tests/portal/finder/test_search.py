@@ -6,12 +6,12 @@ import pytest
 from lxml import html
 
 from hub.meeting.base import SECOND
-from office.publishing import editions
-from office.publishing.sessions.public import SESSIONS
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import SESSIONS
 from portal.council.entry import Entry
 from portal.finder.index import _in_term, _terms_begun
 from portal.resolutions.search import other_numbers
-from tests.office.publishing.published import published
+from tests.office.public.publishing.published import published
 from tests.portal.finder.helpers import hits
 
 

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from office.publishing.resolutions.public import PublishedResolution
+from office.public.publishing.resolutions.public import PublishedResolution
 from portal.kit.spelling import Search, matches_name, terms_of
 from portal.resolutions.search import cited_as
 

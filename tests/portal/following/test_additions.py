@@ -3,10 +3,10 @@
 import pytest
 
 from nghitruong.demo.office.feedback_pictures import picture
-from office.feedback import additions, answers, dispatch
-from office.feedback.personal_data import erase_reporter
-from office.feedback.tables import photos, reporters
-from tests.office.feedback.screening.screening_helpers import PATH, act, press
+from office.casework.feedback import additions, answers, dispatch
+from office.casework.feedback.personal_data import erase_reporter
+from office.casework.feedback.tables import photos, reporters
+from tests.office.casework.feedback.screening.screening_helpers import PATH, act, press
 from tests.office.forms import filled
 from tests.portal.following.helpers import KEY, every_public_byte, own, send_twice
 

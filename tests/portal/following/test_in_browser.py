@@ -5,11 +5,11 @@ from playwright.sync_api import expect
 
 from nghitruong.demo.office.feedback_messages import link_to_judge
 from nghitruong.demo.office.feedback_pictures import picture
-from office.feedback import answers
-from office.feedback.rules import Mark
-from office.feedback.tables import photos
+from office.casework.feedback import answers
+from office.casework.feedback.rules import Mark
+from office.casework.feedback.tables import photos
 from tests.hub.auth.hall import CLERK
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 

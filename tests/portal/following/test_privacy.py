@@ -2,14 +2,14 @@
 
 import pytest
 
-from office.feedback import answers, store
-from office.feedback.intake import CITIZEN, new_case
-from office.feedback.positions import public_near
-from office.feedback.tables import cases
+from office.casework.feedback import answers, store
+from office.casework.feedback.intake import CITIZEN, new_case
+from office.casework.feedback.positions import public_near
+from office.casework.feedback.tables import cases
 from office.kit.changes import change
-from tests.office.feedback.screening.screening_helpers import PATH, act, press
-from tests.office.petitions.likeness.said import DAY
-from tests.office.privacy.confirming import tick_on
+from tests.office.casework.feedback.screening.screening_helpers import PATH, act, press
+from tests.office.casework.petitions.likeness.said import DAY
+from tests.office.text.privacy.confirming import tick_on
 
 HOME, NEIGHBOUR, CENTRE = (16.41234, 107.30187), (16.4081, 107.2983), (16.41, 107.3)
 

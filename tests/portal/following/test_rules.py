@@ -3,7 +3,7 @@
 import pytest
 
 from hub.errors import UserError
-from office.feedback.rules import with_check_digit
+from office.casework.feedback.rules import with_check_digit
 from portal.following.rules import code_of, point_in
 
 CHECK = with_check_digit("480193")[-1]

@@ -9,12 +9,12 @@ import pytest
 
 from hub.auth.service import MINUTE
 from nghitruong.demo.office.feedback_pictures import picture
-from office.feedback import answers, dispatch, store
-from office.feedback.identity import Contact
-from office.feedback.links import link_url
-from office.feedback.previews import preview_url
-from office.feedback.rules import Mark, Reason, with_check_digit
-from office.feedback.tables import photos, steps
+from office.casework.feedback import answers, dispatch, store
+from office.casework.feedback.identity import Contact
+from office.casework.feedback.links import link_url
+from office.casework.feedback.previews import preview_url
+from office.casework.feedback.rules import Mark, Reason, with_check_digit
+from office.casework.feedback.tables import photos, steps
 from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import forms_of
 from tests.portal.following.helpers import AROUND, KEY, every_public_byte, own, send_twice, url_of

@@ -4,8 +4,8 @@ from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from hub.meeting.state.meeting import Item as Planned
 from office.kit.changes import Change
-from office.publishing import editions
-from office.publishing.sessions.public import SESSIONS, Item, Session
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import SESSIONS, Item, Session
 from tests.hub.meeting.sentences import items
 
 AGENDA = items()

@@ -3,7 +3,7 @@
 import json
 from contextlib import contextmanager
 
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @contextmanager

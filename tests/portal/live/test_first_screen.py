@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.votes.vote_results import DeclareResult
-from tests.browsing import faults
+from tests.support.browsing import faults
 
 pytestmark = pytest.mark.slow
 WIDER = "() => document.documentElement.scrollWidth > innerWidth"

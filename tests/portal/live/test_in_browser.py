@@ -3,10 +3,10 @@
 import pytest
 
 from hub.meeting.sitting.closed import DecidePrivacy
-from tests.browsing import faults
-from tests.pace import PATIENCE_MS
 from tests.portal.live.in_browser_helpers import says
 from tests.portal.live.streams_helpers import following
+from tests.support.browsing import faults
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 

@@ -22,9 +22,9 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.app.bulletins import _planned_end
-from office.documents.tables import paper_items
-from office.publishing import editions
-from office.publishing.sessions import public
+from office.public.publishing import editions
+from office.public.publishing.sessions import public
+from office.sessions.documents.tables import paper_items
 from portal.live.public_state import MINUTE, LiveView
 from portal.sessions.forecast import estimate_times
 from tests.portal.live.conftest import PATHS

@@ -20,15 +20,15 @@ from tests.hub.auth.hall import THE_HUB
 from tests.hub.captions_helpers import SPEAKING
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.machine import needs
 from tests.nghitruong.cli.running import gone
-from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.helpers import LONG_ALONE, is_free, portal_of, served
 from tests.portal.live.in_browser_helpers import says
 from tests.portal.live.published import publish
 from tests.portal.live.streams_helpers import following
-from tests.ports import free_port
-from tests.servers import wait_until
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE, PATIENCE_MS
+from tests.support.ports import free_port
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.long, pytest.mark.timeout(180)]
 SHIPPED = Path(__file__).parents[3] / "deploy/nginx/nghitruong-portal.conf"

@@ -9,9 +9,9 @@ from starlette.responses import JSONResponse
 from hub.errors import UserError
 from portal.kit.bulletins import BulletinStore
 from portal.kit.streams import Streams
-from tests.pace import PATIENCE
 from tests.portal.live.streams_helpers import following
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 @pytest.mark.both_databases

@@ -4,18 +4,18 @@ import re
 
 import pytest
 
-from office.feedback.tables import cases
+from office.casework.feedback.tables import cases
+from office.casework.letters.identity import Writer
+from office.casework.letters.store import NewLetter, receive
+from office.casework.petitions import store
+from office.casework.petitions.evaluation.tables import voices
+from office.casework.petitions.tables import answers, meetings
 from office.kit.derived_columns import empty_text_values
-from office.letters.identity import Writer
-from office.letters.store import NewLetter, receive
-from office.petitions import store
-from office.petitions.evaluation.tables import voices
-from office.petitions.tables import answers, meetings
 from portal.lookup.part import LETTERS_AN_HOUR
-from tests.office.letters.counter import WRITER
-from tests.office.petitions.likeness.said import raised
+from tests.office.casework.letters.counter import WRITER
+from tests.office.casework.petitions.likeness.said import raised
+from tests.office.casework.tasks.workshop import DAY
 from tests.office.secretariat import read_pdf
-from tests.office.tasks.workshop import DAY
 from tests.portal.outcomes import publish, read, sweep
 
 PAGE = "/petitions/KN-0001"

@@ -3,12 +3,12 @@
 import pytest
 from lxml.html import fromstring
 
+from office.casework.petitions import store
+from office.casework.petitions.evaluation.tables import voices
+from office.casework.petitions.tables import answers, meetings, petitions
 from office.kit.derived_columns import empty_text_values
-from office.petitions import store
-from office.petitions.evaluation.tables import voices
-from office.petitions.tables import answers, meetings, petitions
-from office.publishing.outcomes.tables import public_texts
-from tests.office.petitions.likeness.said import raised
+from office.public.publishing.outcomes.tables import public_texts
+from tests.office.casework.petitions.likeness.said import raised
 from tests.portal.outcomes import publish, read, sweep
 
 LIST, ONE = "/office/publishing?kind=petitions", "/office/publishing/editions/petitions/KN-0001"

@@ -9,7 +9,7 @@ from office.kit.files.content import storage_key
 from office.kit.files.store import FolderStore
 from portal.mapping.archive import copy_of
 from portal.mapping.style import style_of
-from tests.office.maps.province import archive, upload
+from tests.office.council.maps.province import archive, upload
 
 
 @pytest.mark.both_databases

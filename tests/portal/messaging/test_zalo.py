@@ -2,11 +2,11 @@
 
 import pytest
 
-from office.feedback import answers, dispatch, store
-from office.feedback.messages.erasure import erase_contacts
-from office.feedback.rules import Reason
+from office.casework.feedback import answers, dispatch, store
+from office.casework.feedback.messages.erasure import erase_contacts
+from office.casework.feedback.rules import Reason
 from office.kit.zalo.tables import consents
-from tests.office.feedback.messages.helpers import run
+from tests.office.casework.feedback.messages.helpers import run
 from tests.office.kit.zalo.conftest import zalo
 
 __all__ = ["zalo"]

@@ -7,12 +7,12 @@ import pytest
 from georeport import GeoReport
 
 from hub.clock import localtime
-from office.centre.api_keys import keys
-from office.feedback import answers, dispatch, identity
-from office.feedback.intake import KINDS
-from office.feedback.tables import cases, reporters
+from office.casework.feedback import answers, dispatch, identity
+from office.casework.feedback.intake import KINDS
+from office.casework.feedback.tables import cases, reporters
+from office.council.places.tables import communes
 from office.kit.derived_columns import empty_text_values
-from office.places.tables import communes
+from office.oversight.centre.api_keys import keys
 
 V2 = "/open311/v2"
 HOLE = {"service_code": "road", "lat": "16.41", "long": "107.3"}

@@ -1,6 +1,6 @@
 """What `test_files.py` shares with other tests."""
 
-from office.publishing import editions
+from office.public.publishing import editions
 
 
 def publish(public, kind: str, key: str, content: object) -> None:

@@ -20,8 +20,8 @@ from lxml import etree
 from rdflib import Graph
 from referencing import Registry, Resource
 
-from tests.machine import needs
-from tests.pace import PATIENCE
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
 
 FOLDER = Path(os.environ.get("VALIDATORS", ""))
 outside = needs("VALIDATORS")

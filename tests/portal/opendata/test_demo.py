@@ -5,9 +5,9 @@ import pytest
 
 from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.pace import PATIENCE
 from tests.portal.opendata import judges
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 @judges.outside

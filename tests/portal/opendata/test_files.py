@@ -8,11 +8,11 @@ from msgspec.structs import replace
 from rdflib import DCAT, Graph
 
 from hub.meeting.base import SECOND
-from office.feedback import store
-from office.publishing import editions
-from office.publishing.sessions.public import SESSIONS, Candidate
+from office.casework.feedback import store
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import SESSIONS, Candidate
 from portal.opendata.cache import AN_HOUR
-from tests.office.publishing.published import ASKED, PLANTED, published
+from tests.office.public.publishing.published import ASKED, PLANTED, published
 from tests.portal.opendata import judges
 from tests.portal.opendata.helpers import publish
 from tests.portal.opendata.judges import assert_readable, harvest, rows

@@ -6,10 +6,10 @@ import random
 from PIL import Image
 from sqlalchemy import select
 
+from office.council.maps.tables import outlines, villages
+from office.council.places.tables import communes
 from office.kit.derived_columns import derived_values, empty_text_values
-from office.maps.tables import outlines, villages
-from office.places.tables import communes
-from tests.office.feedback.street import SCHOOL, Street
+from tests.office.casework.feedback.street import SCHOOL, Street
 
 RED = (255, 0, 0)
 

@@ -9,14 +9,14 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from office.feedback import answers, dispatch
-from office.feedback.rules import Mark
-from office.feedback.tables import cases, photos
+from office.casework.feedback import answers, dispatch
+from office.casework.feedback.rules import Mark
+from office.casework.feedback.tables import cases, photos
 from office.kit.files.content import read_stored_file
-from tests.office.feedback.street import SCHOOL
+from tests.office.casework.feedback.street import SCHOOL
 from tests.office.kit.helpers import phone_photo
-from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.phone.land import RED, from_camera, rows, settled
+from tests.support.pace import PATIENCE, PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 ROOT = Path(__file__).parents[3]

@@ -5,10 +5,10 @@ import re
 
 import pytest
 
-from office.feedback import dispatch, identity, store
-from office.feedback.rules import Reason
-from office.feedback.tables import cases, photos, reporters
-from tests.office.feedback.street import SCHOOL
+from office.casework.feedback import dispatch, identity, store
+from office.casework.feedback.rules import Reason
+from office.casework.feedback.tables import cases, photos, reporters
+from tests.office.casework.feedback.street import SCHOOL
 from tests.portal.phone.land import from_camera, rows, settled
 
 NEW, KEY = "/feedback/new", "k" * 32

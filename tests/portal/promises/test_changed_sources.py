@@ -3,11 +3,11 @@
 import pytest
 
 from hub.meeting.questioning.promises import RewordPromise
-from office.publishing.tables import editions
-from office.record.life.rules import LIFE
-from tests.office.supervision.helpers import said, send
-from tests.office.tasks.review import sources
-from tests.office.tasks.review.helpers import publish_resolutions
+from office.decisions.record.life.rules import LIFE
+from office.public.publishing.tables import editions
+from tests.office.casework.tasks.review import sources
+from tests.office.casework.tasks.review.helpers import publish_resolutions
+from tests.office.oversight.supervision.helpers import said, send
 from tests.portal.outcomes import publish, read, sweep
 
 pytestmark = pytest.mark.slow

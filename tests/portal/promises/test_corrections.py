@@ -16,15 +16,15 @@ from msgspec.structs import force_setattr, replace
 
 from hub.app.replay import BackgroundReplay
 from hub.meeting.questioning.promises import CapturePromise
+from office.casework.tasks.giving.sources import passages_of, task_sources
+from office.casework.tasks.tables import tasks
 from office.kit.rights.bodies import Body
-from office.ledger.verdicts import judged_promises
-from office.publishing import editions
-from office.publishing.promises import offers
-from office.tasks.giving.sources import passages_of, task_sources
-from office.tasks.tables import tasks
+from office.oversight.ledger.verdicts import judged_promises
+from office.public.publishing import editions
+from office.public.publishing.promises import offers
+from tests.office.casework.tasks.review import model, sources
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.ledger import hall
-from tests.office.tasks.review import model, sources
+from tests.office.oversight.ledger import hall
 from tests.portal.promises.verdicts import OneSession, Verdicts
 from tests.portal.sessions.reader import Reader
 

@@ -4,15 +4,15 @@ from datetime import date
 
 import pytest
 
-from office.documents.operations import mark_paper_item
 from office.kit.jobs.worker import Worker
-from office.ledger.sync import follow
-from office.ledger.tables import promises
-from office.publishing.outcomes.erasure import FORGET
-from office.publishing.outcomes.work import PublishedTask
-from office.publishing.promises.public import PublishedPromise
-from office.publishing.tables import editions
-from tests.office.ledger import hall
+from office.oversight.ledger.sync import follow
+from office.oversight.ledger.tables import promises
+from office.public.publishing.outcomes.erasure import FORGET
+from office.public.publishing.outcomes.work import PublishedTask
+from office.public.publishing.promises.public import PublishedPromise
+from office.public.publishing.tables import editions
+from office.sessions.documents.operations import mark_paper_item
+from tests.office.oversight.ledger import hall
 from tests.portal.outcomes import give, publish, read
 
 

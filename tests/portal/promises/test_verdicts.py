@@ -3,15 +3,15 @@
 import pytest
 from msgspec.structs import force_setattr, replace
 
-from office.ledger.suggestions import Link
-from office.ledger.sync import follow
-from office.ledger.tables import links, promises
-from office.ledger.work import store_feedback
-from office.tasks import operations, store
-from office.tasks.rules import Status
-from office.tasks.tables import reports
-from tests.office.ledger import hall
-from tests.office.tasks.workshop import DAY
+from office.casework.tasks import operations, store
+from office.casework.tasks.rules import Status
+from office.casework.tasks.tables import reports
+from office.oversight.ledger.suggestions import Link
+from office.oversight.ledger.sync import follow
+from office.oversight.ledger.tables import links, promises
+from office.oversight.ledger.work import store_feedback
+from tests.office.casework.tasks.workshop import DAY
+from tests.office.oversight.ledger import hall
 from tests.portal.outcomes import give, publish, read
 from tests.portal.promises.verdicts import PUBLIC_QUESTIONING, QUESTIONING, OneSession, Verdicts
 from tests.portal.sessions.reader import Reader

@@ -2,7 +2,7 @@
 
 import pytest
 
-from office.submissions.tracks import tracks
+from office.public.submissions.tracks import tracks
 from tests.portal.receipts.notes import NOTE, SECRET_NOTE, serve_notes
 
 

@@ -8,7 +8,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.rendering import error_message
-from office.submissions.tracks import Status, Step, Track
+from office.public.submissions.tracks import Status, Step, Track
 from portal.application import pages
 from portal.council.errors import render_error_page
 from portal.kit import forms

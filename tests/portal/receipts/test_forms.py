@@ -10,9 +10,9 @@ from sqlalchemy import select
 from nghitruong.demo.office.feedback_pictures import picture
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
-from office.submissions import store
-from office.submissions.files import read_sealed
-from office.submissions.tables import submission_files, submissions
+from office.public.submissions import store
+from office.public.submissions.files import read_sealed
+from office.public.submissions.tables import submission_files, submissions
 from portal.kit.forms import clean_text
 from portal.kit.intake import SERIES_FACTOR
 from tests.portal.receipts.notes import send_note, serve_notes

@@ -9,12 +9,12 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from office.feedback.tables import cases
-from office.submissions.tables import submission_files, submissions
-from tests.browsing import ROOT, faults, pictured_now
-from tests.office.registers.desk import fill
-from tests.pace import PATIENCE_MS
+from office.casework.feedback.tables import cases
+from office.public.submissions.tables import submission_files, submissions
+from tests.office.papers.registers.desk import fill
 from tests.portal.receipts.notes import serve_notes
+from tests.support.browsing import ROOT, faults, pictured_now
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

@@ -5,9 +5,9 @@ import secrets
 import pytest
 
 from db.engine import write
-from office.feedback.tables import cases
-from office.privacy.reissues import IdentityCheck, record_reissue
-from office.submissions import store
+from office.casework.feedback.tables import cases
+from office.public.submissions import store
+from office.text.privacy.reissues import IdentityCheck, record_reissue
 from portal.lookup.part import LETTERS_AN_HOUR
 from tests.portal.receipts.notes import SECRET_NOTE, send_note
 from tests.portal.sending import look_up, receipt_code

@@ -3,11 +3,11 @@
 import io
 from datetime import date
 
+from office.decisions.record.resolutions.store import store_text
 from office.kit.files.content import save_file
-from office.outgoing.tables import outgoing
-from office.record.resolutions.store import store_text
+from office.papers.outgoing.tables import outgoing
 from tests.office.kit.files.sending import PDF
-from tests.office.ledger import hall
+from tests.office.oversight.ledger import hall
 
 DAY, KEY = date(2025, 7, 15), "01-nq-hdnd-2025"
 PAGE = f"/resolutions/{KEY}"

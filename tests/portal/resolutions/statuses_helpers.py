@@ -3,10 +3,10 @@
 from lxml import html
 from sqlalchemy import select
 
-from office.library.listing import list_passages
-from office.library.review import confirm_relations
-from office.record.life.tables import links
-from tests.office.publishing.plants.library import import_act
+from office.decisions.library.listing import list_passages
+from office.decisions.library.review import confirm_relations
+from office.decisions.record.life.tables import links
+from tests.office.public.publishing.plants.library import import_act
 
 KEY, AMENDING = "01-2024-nq-hdnd-n1", "77-2024-nq-hdnd-n2"
 PAGE, CITED = f"/resolutions/{KEY}", "Nghị quyết số 01/2024/NQ-HĐND"

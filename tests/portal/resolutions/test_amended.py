@@ -5,14 +5,14 @@ from datetime import date
 import pytest
 from lxml import html
 
-from office.publishing.outcomes.tables import english_titles, wordings
-from office.publishing.resolutions.amended import as_typed, propose_amended_text
-from office.publishing.resolutions.comparison import passages
-from office.publishing.resolutions.shapes import Wording
-from office.publishing.tables import editions
-from office.record.life.tables import entered, links
-from office.record.resolutions.tables import texts
-from office.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.life.tables import entered, links
+from office.decisions.record.resolutions.tables import texts
+from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.public.publishing.outcomes.tables import english_titles, wordings
+from office.public.publishing.resolutions.amended import as_typed, propose_amended_text
+from office.public.publishing.resolutions.comparison import passages
+from office.public.publishing.resolutions.shapes import Wording
+from office.public.publishing.tables import editions
 from tests.portal.outcomes import publish, read, sweep
 from tests.portal.resolutions.resolutions_helpers import DAY, KEY, PAGE, issue
 

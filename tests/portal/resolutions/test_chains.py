@@ -5,9 +5,9 @@ import re
 import pytest
 from sqlalchemy import select
 
-from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.life.tables import links
-from tests.office.publishing.plants.library import import_act
+from office.decisions.record.life.tables import links
+from office.public.publishing.resolutions.shapes import RESOLUTIONS
+from tests.office.public.publishing.plants.library import import_act
 from tests.portal.outcomes import publish, read
 from tests.portal.resolutions.statuses_helpers import CITED, KEY, PAGE, ask, change, text_at
 

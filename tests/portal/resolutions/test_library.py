@@ -10,15 +10,15 @@ from sqlalchemy import select
 
 from nghitruong.demo.office.library import set_look_and_add_library
 from nghitruong.demo.office.resolution_life import add_demo_lives
+from office.decisions.library.review import confirm_relations, remove_act
+from office.decisions.record.life.tables import entered, links
 from office.kit.jobs.worker import Worker
-from office.library.review import confirm_relations, remove_act
-from office.publishing import editions
-from office.publishing.resolutions.bulk import LIST, PUBLISH_ACTS, WITHDRAW_ACTS
-from office.publishing.resolutions.drafts import drafts
-from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.life.tables import entered, links
-from tests.office.library.act_import.samples import choose
-from tests.office.publishing.plants.library import import_act
+from office.public.publishing import editions
+from office.public.publishing.resolutions.bulk import LIST, PUBLISH_ACTS, WITHDRAW_ACTS
+from office.public.publishing.resolutions.drafts import drafts
+from office.public.publishing.resolutions.shapes import RESOLUTIONS
+from tests.office.decisions.library.act_import.samples import choose
+from tests.office.public.publishing.plants.library import import_act
 from tests.portal.finder.helpers import hits
 from tests.portal.outcomes import publish, read
 

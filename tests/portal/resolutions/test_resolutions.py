@@ -4,11 +4,11 @@ from unittest.mock import ANY, Mock
 
 import pytest
 
-from office.outgoing.operations import annul
-from office.publishing.resolutions import drafts
-from office.publishing.resolutions.public import resolutions
-from office.publishing.tables import editions
-from office.record.life.tables import entered, links
+from office.decisions.record.life.tables import entered, links
+from office.papers.outgoing.operations import annul
+from office.public.publishing.resolutions import drafts
+from office.public.publishing.resolutions.public import resolutions
+from office.public.publishing.tables import editions
 from tests.office.kit.files.sending import PDF
 from tests.portal.outcomes import give, publish, read
 from tests.portal.resolutions.resolutions_helpers import DAY, KEY, PAGE, issue

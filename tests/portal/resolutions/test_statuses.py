@@ -2,8 +2,8 @@
 
 import pytest
 
-from office.publishing.resolutions.shapes import RESOLUTIONS
-from tests.office.publishing.plants.library import import_act
+from office.public.publishing.resolutions.shapes import RESOLUTIONS
+from tests.office.public.publishing.plants.library import import_act
 from tests.portal.finder.helpers import hits
 from tests.portal.outcomes import publish, read
 from tests.portal.resolutions.statuses_helpers import (

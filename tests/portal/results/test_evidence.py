@@ -6,15 +6,16 @@ import pytest
 from lxml import html
 from PIL import ExifTags, Image
 
+from office.casework.petitions.tables import answers
+from office.casework.tasks.tables import reports
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
-from office.petitions.tables import answers
-from office.publishing import editions
-from office.publishing.outcomes.tables import proofs
-from office.tasks.tables import reports
-from tests.office.documents.redaction.files import (
+from office.public.publishing import editions
+from office.public.publishing.outcomes.tables import proofs
+from tests.office.casework.petitions.likeness.said import raised
+from tests.office.sessions.documents.redaction.files import (
     BOX,
     SECRET,
     build,
@@ -22,7 +23,6 @@ from tests.office.documents.redaction.files import (
     line,
     with_photo,
 )
-from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import give, publish, read, sweep
 from tests.portal.resolutions.resolutions_helpers import KEY, PAGE, issue
 
@@ -32,7 +32,7 @@ PDF = build("")
 
 @pytest.fixture(autouse=True)
 def real_pdf(monkeypatch):
-    monkeypatch.setattr("tests.office.tasks.workshop.PDF", PDF)
+    monkeypatch.setattr("tests.office.casework.tasks.workshop.PDF", PDF)
 
 
 def photo() -> bytes:
@@ -125,7 +125,9 @@ def test_the_file_of_an_answer_is_public_only_by_a_tick(public, street):
 @pytest.mark.slow
 def test_a_pdf_is_cleaned_and_its_id_number_confirmed(public, street, monkeypatch):
     pages = line("So CCCD 001085012345"), f"{line()} {BOX} f 200 0 0 200 9 9 cm /Photo Do"
-    monkeypatch.setattr("tests.office.tasks.workshop.PDF", build(*pages, edit=with_photo()))
+    monkeypatch.setattr(
+        "tests.office.casework.tasks.workshop.PDF", build(*pages, edit=with_photo())
+    )
     issue(street, "a", "Về đê điều")
     clerk, id = street.house.clerk, reported(public, street)["bien-ban.pdf"][0]
     assert choose(clerk, id) == 400

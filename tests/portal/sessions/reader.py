@@ -5,9 +5,9 @@ from datetime import date
 from lxml import html
 from msgspec.structs import replace
 
-from office.publishing import editions
-from office.publishing.sessions.public import SESSIONS
-from tests.office.publishing.published import published
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import SESSIONS
+from tests.office.public.publishing.published import published
 from tests.portal.public import Public
 
 

@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemStage, Stage
-from office.publishing.sessions.shapes import Minutes
+from office.public.publishing.sessions.shapes import Minutes
 
 
 @pytest.mark.slow

@@ -11,8 +11,8 @@ from nghitruong.demo.office.speech_sound import FOLDER, file_for
 from scripts.demo_voice import speeches
 from tests.nghitruong.cli.demo_helpers import demo
 from tests.nghitruong.cli.running import running
-from tests.pace import PATIENCE
-from tests.servers import wait_until
+from tests.support.pace import PATIENCE
+from tests.support.servers import wait_until
 
 
 def test_each_made_up_speech_has_its_sound():

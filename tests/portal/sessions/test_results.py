@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from db.engine import write
 from hub.meeting.kinds import VoteKind
 from hub.meeting.votes.descriptions import Description
-from office.publishing.sessions.serializers import SessionSerializer
-from office.publishing.tables import annulled_votes
+from office.public.publishing.sessions.serializers import SessionSerializer
+from office.public.publishing.tables import annulled_votes
 from tests.hub.record.election_export_helpers import played
-from tests.office.record.accounts import account_of_rows
-from tests.office.record.archive.sessions import RESOLUTION
+from tests.office.decisions.record.accounts import account_of_rows
+from tests.office.decisions.record.archive.sessions import RESOLUTION
 
 pytestmark = pytest.mark.slow
 

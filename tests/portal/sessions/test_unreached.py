@@ -7,9 +7,9 @@ from msgspec.structs import asdict
 
 from hub.bulletin import Bulletin
 from nghitruong.app.bulletins import public_summary
-from office.publishing.sessions.serializers import SessionSerializer
-from tests.office.record.accounts import account_of
-from tests.office.record.unreached_helpers import with_two_votes
+from office.public.publishing.sessions.serializers import SessionSerializer
+from tests.office.decisions.record.accounts import account_of
+from tests.office.decisions.record.unreached_helpers import with_two_votes
 
 CUT_OFF = "Mất kết nối, không có phiếu"
 

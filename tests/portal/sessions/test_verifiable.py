@@ -8,11 +8,11 @@ from msgspec.structs import asdict
 
 from hub.bulletin import Bulletin
 from nghitruong.app.bulletins import public_summary
-from office.publishing.sessions.public import Vote
-from office.publishing.sessions.serializers import SessionSerializer
+from office.public.publishing.sessions.public import Vote
+from office.public.publishing.sessions.serializers import SessionSerializer
 from tests.hub.record.boxed import Boxed
 from tests.hub.served import a_hub
-from tests.office.record.accounts import account_of
+from tests.office.decisions.record.accounts import account_of
 
 NOTICE = "chưa được chuyên gia độc lập thẩm định"
 

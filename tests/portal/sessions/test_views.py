@@ -9,12 +9,12 @@ from msgspec.structs import replace
 
 from db.engine import write
 from hub.meeting.kinds import ItemStage, Stage
+from office.decisions.record.transcripts.tables import passages
 from office.kit.files.content import read_stored_file, storage_key
 from office.kit.files.store import open_store
-from office.publishing import editions
-from office.publishing.sessions.public import SESSIONS
-from office.record.transcripts.tables import passages
-from tests.office.publishing.published import ASKED, DOCUMENT, PROMISED
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import SESSIONS
+from tests.office.public.publishing.published import ASKED, DOCUMENT, PROMISED
 
 
 def test_links_lead_from_the_list_to_everything_until_it_is_withdrawn(reader):

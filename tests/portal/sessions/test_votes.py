@@ -4,11 +4,11 @@ import pytest
 from msgspec.structs import asdict, replace
 
 from hub.meeting.kinds import Form
-from office.publishing.sessions.public import CHOICES, Candidate
-from office.publishing.sessions.serializers import SessionSerializer
-from office.record.account import Part
+from office.decisions.record.account import Part
+from office.public.publishing.sessions.public import CHOICES, Candidate
+from office.public.publishing.sessions.serializers import SessionSerializer
 from tests.hub.golden.journals import FOLDER
-from tests.office.record.drafting_helpers import golden_account
+from tests.office.decisions.record.drafting_helpers import golden_account
 
 pytestmark = pytest.mark.slow
 

@@ -14,9 +14,9 @@ from office.kit.jobs import queue
 from office.kit.jobs.tables import jobs as job_rows
 from office.kit.jobs.worker import Worker
 from office.kit.zalo.outbox import SEND as SEND_ZALO
-from office.news.public import NEWS, Article
-from office.publishing import editions
-from office.subscriptions import jobs
+from office.public.news.public import NEWS, Article
+from office.public.publishing import editions
+from office.public.subscriptions import jobs
 from tests.hub.auth.hall import CLERK
 from tests.office.kit.notices.helpers import ADDRESS, MailServer
 from tests.office.kit.zalo.conftest import zalo

@@ -9,12 +9,12 @@ from db.engine import CHUNK_SIZE, write
 from hub.auth.service import DAY
 from office.kit.jobs import Job
 from office.kit.zalo.tables import consents
-from office.subscriptions import delivery, jobs, mail, rules, store
-from office.subscriptions.planning import plan_digests
-from office.subscriptions.tables import digests, subscribers, subscriptions
+from office.public.subscriptions import delivery, jobs, mail, rules, store
+from office.public.subscriptions.planning import plan_digests
+from office.public.subscriptions.tables import digests, subscribers, subscriptions
 from tests.office.kit.notices.helpers import ADDRESS
 from tests.portal.outcomes import read
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 PHONE = "0912 345 678"
 

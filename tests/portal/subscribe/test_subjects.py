@@ -5,18 +5,18 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import replace
 
-from office.feedback import store
+from office.casework.feedback import store
+from office.casework.petitions.evaluation.operations import give_back
+from office.casework.petitions.tables import answers, petitions
+from office.council.places.tables import communes
 from office.kit.council.profile import Profile, call_with_profile
-from office.petitions.evaluation.operations import give_back
-from office.petitions.tables import answers, petitions
-from office.places.tables import communes
-from office.publishing import editions
-from office.publishing.sessions.public import delegate_key
-from office.subscriptions.events import PublicEvents
-from tests.office.consultations.consulting import TITLE, Consulting
-from tests.office.documents.papers import Papers
-from tests.office.petitions.likeness.said import raised
-from tests.office.publishing.published import published
+from office.public.publishing import editions
+from office.public.publishing.sessions.public import delegate_key
+from office.public.subscriptions.events import PublicEvents
+from tests.office.casework.petitions.likeness.said import raised
+from tests.office.public.consultations.consulting import TITLE, Consulting
+from tests.office.public.publishing.published import published
+from tests.office.sessions.documents.papers import Papers
 from tests.portal.outcomes import publish, read
 from tests.portal.phone.land import settled
 

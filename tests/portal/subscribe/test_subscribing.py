@@ -5,11 +5,11 @@ from sqlalchemy import select
 
 from db.tables import office
 from hub.errors import UserError
-from office.subscriptions import rules
-from office.subscriptions.tables import digests, subscribers, subscriptions
+from office.public.subscriptions import rules
+from office.public.subscriptions.tables import digests, subscribers, subscriptions
 from portal.kit.requests import PortalRequest
+from tests.office.casework.petitions.likeness.said import raised
 from tests.office.kit.notices.helpers import ADDRESS
-from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import read
 from tests.portal.sending import send_form
 from tests.portal.subscribe.conftest import NOTICES, own_link

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from urllib.parse import urljoin
 
-from office.draft_board import operations as drafts
-from office.proceedings.agenda import AgendaUpdater
-from office.session.agenda import agenda_items
+from office.oversight.draft_board import operations as drafts
+from office.oversight.proceedings.agenda import AgendaUpdater
+from office.sessions.session.agenda import agenda_items
 from tests.releases.writing.matters import FOR_MEETING, FOR_SESSION, today_of
 from tests.releases.writing.sessions import APPRAISAL_HELD, COMING, FIRST, STANDING
 

@@ -1,10 +1,10 @@
 """Adds an appraisal to the demonstration's first draft, and edits the brief of its item."""
 
 from hub.auth.service import Door
-from office.documents.rules import Kind
-from office.item_briefs.extracts import PREPARE
+from office.home.item_briefs.extracts import PREPARE
 from office.kit.fingerprints import fingerprint_of
-from tests.office.documents.papers import Papers
+from office.sessions.documents.rules import Kind
+from tests.office.sessions.documents.papers import Papers
 
 ITEM = "i41"
 PREVIEW = f"/office/sessions/1/documents/briefs?item={ITEM}"

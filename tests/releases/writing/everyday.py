@@ -15,28 +15,28 @@ from hub.auth.audit import ActingUser
 from hub.auth.totp import Enrolment
 from hub.clock import localtime
 from hub.meeting.people import Role
-from office.citizen_inbox.operations import set_switch
+from office.casework.letters.jobs import MASK_NAMES
+from office.casework.letters.sealing import OVERWRITE
+from office.casework.letters.tables import letters
+from office.casework.petitions import store as register
+from office.casework.petitions.evaluation.operations import judge
+from office.casework.petitions.tables import answers, petitions
+from office.casework.tasks.tables import tasks
+from office.decisions.library.review import confirm_acts
+from office.decisions.record.life.tables import entered
 from office.kit.jobs.queue import run_now
 from office.kit.rights.tables import unit
-from office.letters.jobs import MASK_NAMES
-from office.letters.sealing import OVERWRITE
-from office.letters.tables import letters
-from office.library.review import confirm_acts
-from office.petitions import store as register
-from office.petitions.evaluation.operations import judge
-from office.petitions.tables import answers, petitions
-from office.publishing import editions
-from office.publishing.petitions.drafts import drafts
-from office.publishing.petitions.offers import draft_of
-from office.record.life.tables import entered
-from office.rewording.jobs import REVIEW
-from office.submissions.tables import submissions
-from office.tasks.tables import tasks
-from tests.office.admin.audit.reading import LOG
-from tests.office.letters import importing_helpers as letter_files
-from tests.office.petitions.importing.files import as_xlsx
-from tests.office.publishing.council import portal_on
-from tests.office.tasks import importing_helpers as task_files
+from office.public.citizen_inbox.operations import set_switch
+from office.public.publishing import editions
+from office.public.publishing.petitions.drafts import drafts
+from office.public.publishing.petitions.offers import draft_of
+from office.public.rewording.jobs import REVIEW
+from office.public.submissions.tables import submissions
+from tests.office.administration.admin.audit.reading import LOG
+from tests.office.casework.letters import importing_helpers as letter_files
+from tests.office.casework.petitions.importing.files import as_xlsx
+from tests.office.casework.tasks import importing_helpers as task_files
+from tests.office.public.publishing.council import portal_on
 from tests.releases.serving import CLERK, served
 from tests.releases.writing.briefs import edit_brief
 from tests.releases.writing.sessions import add_sessions

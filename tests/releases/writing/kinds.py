@@ -5,16 +5,16 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from office.letters import operations as letters
-from office.letters.rules import Act
-from office.paperwork.drafts import paper_path
-from office.personnel.queries import PersonnelBusiness
-from office.petitions.report.editions import Reports, fingerprint_of_round
-from office.petitions.report.figures import usual_round
-from office.record.resolutions.store import path_of
-from office.tasks.escalation.rules import Rung
+from office.casework.letters import operations as letters
+from office.casework.letters.rules import Act
+from office.casework.petitions.report.editions import Reports, fingerprint_of_round
+from office.casework.petitions.report.figures import usual_round
+from office.casework.tasks.escalation.rules import Rung
+from office.decisions.personnel.queries import PersonnelBusiness
+from office.decisions.record.resolutions.store import path_of
+from office.papers.paperwork.drafts import paper_path
 from tests.office.forms import filled
-from tests.office.registers import desk
+from tests.office.papers.registers import desk
 from tests.releases.serving import CLERK
 from tests.releases.writing import matters
 from tests.releases.writing.sessions import (
@@ -65,7 +65,7 @@ def list_kinds(office):
 
 
 def _worded(office):
-    """Yield the papers of `office.paperwork`."""
+    """Yield the papers of `office.papers.paperwork`."""
     year = matters.today_of(office).year
     with office.office.connect() as connection:
         [matter] = PersonnelBusiness(connection, SECOND_HELD, office.meeting(SECOND_HELD)).matters

@@ -7,27 +7,27 @@ from sqlalchemy import func, select
 
 from hub.clock import localtime
 from hub.meeting.kinds import Choice
-from office.legal_review.operations import save_finding
-from office.letters import operations as letters
-from office.letters.rules import Act
-from office.opinions.decisions import operations as decisions
-from office.opinions.decisions.queries import get_decision
-from office.paperwork.drafts import paper_path
-from office.record.loader import account_in
-from office.record.resolutions import submission
-from office.record.resolutions.store import find_resolution, store_text
-from office.record.resolutions.sync import follow
-from office.record.resolutions.text.pieces import Piece
-from office.supervision.year import operations as year
-from office.supervision.year.store import load_programmes
-from office.tasks import store as tasks
-from office.tasks.tables import tasks as task_table
-from office.written_questions import operations as questions
-from office.written_questions.rules import Question, Ruling
+from office.casework.letters import operations as letters
+from office.casework.letters.rules import Act
+from office.casework.tasks import store as tasks
+from office.casework.tasks.tables import tasks as task_table
+from office.decisions.opinions.decisions import operations as decisions
+from office.decisions.opinions.decisions.queries import get_decision
+from office.decisions.record.loader import account_in
+from office.decisions.record.resolutions import submission
+from office.decisions.record.resolutions.store import find_resolution, store_text
+from office.decisions.record.resolutions.sync import follow
+from office.decisions.record.resolutions.text.pieces import Piece
+from office.oversight.legal_review.operations import save_finding
+from office.oversight.supervision.year import operations as year
+from office.oversight.supervision.year.store import load_programmes
+from office.oversight.written_questions import operations as questions
+from office.oversight.written_questions.rules import Question, Ruling
+from office.papers.paperwork.drafts import paper_path
+from tests.office.decisions.record.archive.issued import DRAFT
 from tests.office.kit.jobs.stored import enqueue_stored
-from tests.office.legal_review import samples
-from tests.office.paperwork.in_word import keep_words
-from tests.office.record.archive.issued import DRAFT
+from tests.office.oversight.legal_review import samples
+from tests.office.papers.paperwork.in_word import keep_words
 from tests.releases.writing import signing
 from tests.releases.writing.sessions import (
     CHAIR,
@@ -63,7 +63,7 @@ def prepare(office):
 
 
 def submit_worded(office, path):
-    """Submit a paper of `office.paperwork` to its first proposed signer, or to a typed one."""
+    """Submit a paper of `office.papers.paperwork` to its first proposed signer, or to a typed one."""
     keep_words(office.clerk, path)
     typed = {} if '<select id="signer"' in office.clerk.page else {"signer": "Hồ Văn Ký"}
     office.send(path, f"{path}/submit", **typed)

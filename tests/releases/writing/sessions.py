@@ -36,7 +36,7 @@ from hub.settings import Settings
 from nghitruong.app.application import Application
 from nghitruong.demo.office import meetings
 from nghitruong.demo.story import demonstration_plan
-from tests.office.record.minutes.desk import last
+from tests.office.decisions.record.minutes.desk import last
 from tests.releases.serving import CLERK
 
 CHAIR, SECRETARY, ELECTED = "HG001", "HG006", "HG010"

@@ -4,14 +4,14 @@ from sqlalchemy import func, select
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
-from office.outgoing import operations
-from office.outgoing.operations import State
-from office.outgoing.series import next_number
-from office.outgoing.tables import outgoing, signers
-from office.signing.child_tasks import Occasion, sign_pdf
-from office.signing.keys.file import trial_key
-from office.signing.operations import Signing
-from office.signing.stamps import Holder
+from office.papers.outgoing import operations
+from office.papers.outgoing.operations import State
+from office.papers.outgoing.series import next_number
+from office.papers.outgoing.tables import outgoing, signers
+from office.papers.signing.child_tasks import Occasion, sign_pdf
+from office.papers.signing.keys.file import trial_key
+from office.papers.signing.operations import Signing
+from office.papers.signing.stamps import Holder
 from tests.releases.serving import CLERK
 
 

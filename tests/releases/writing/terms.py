@@ -7,12 +7,12 @@ from msgspec.structs import replace
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
-from office.roster.operations import add_delegate, begin_term, save_list
-from office.roster.paths import HANDOVER
-from office.roster.queries import delegates_on, term_on
-from office.roster.rules import Delegate
-from office.written_questions import operations as questions
-from office.written_questions.rules import Question
+from office.council.roster.operations import add_delegate, begin_term, save_list
+from office.council.roster.paths import HANDOVER
+from office.council.roster.queries import delegates_on, term_on
+from office.council.roster.rules import Delegate
+from office.oversight.written_questions import operations as questions
+from office.oversight.written_questions.rules import Question
 from tests.releases.serving import CLERK, served
 from tests.releases.writing.matters import today_of
 

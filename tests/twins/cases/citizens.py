@@ -6,10 +6,10 @@ from tests.twins.case import ADMIN, CLERK, SECRETARY, Case, Stays
 from tests.twins.chores import sample_file
 
 NO_TWINS = {
-    "office/petitions/meetings: drop": "a script discards a line that is not saved yet",
-    "office/petitions/meetings: restore": "a script types a removed line again",
-    "office/voter_questions: close": "stops taking new questions, and keeps those that came",
-    "office/citizen_inbox: lift": "ends a protection, which shows more and takes nothing back",
+    "office/casework/petitions/meetings: drop": "a script discards a line that is not saved yet",
+    "office/casework/petitions/meetings: restore": "a script types a removed line again",
+    "office/public/voter_questions: close": "stops taking new questions, and keeps those that came",
+    "office/public/citizen_inbox: lift": "ends a protection, which shows more and takes nothing back",
     "portal/receipts: erase": "the name of a right in a list",
 }
 PETITIONS, UNDO = "/office/petitions", "Hoàn tác"
@@ -29,7 +29,7 @@ class UndoneTriage(Case):
 
 
 class UndonePetitionMerge(Case):
-    takes_back, at_once = ("office/petitions/likeness: undo",), True
+    takes_back, at_once = ("office/casework/petitions/likeness: undo",), True
     stays = (Stays(TOLD, NEWS, "KN-0019"),)
 
     def do(self):
@@ -57,7 +57,7 @@ class UnmergedPetition(Case):
 
 
 class RejoinedPetition(Case):
-    takes_back = ("office/petitions/likeness: rejoin",)
+    takes_back = ("office/casework/petitions/likeness: rejoin",)
 
     def do(self):
         parts = [f"{self.words} một", f"{self.words} hai"]
@@ -70,7 +70,7 @@ class RejoinedPetition(Case):
 
 
 class UndonePetitionImport(Case):
-    takes_back, at_once = ("office/petitions: undo",), True
+    takes_back, at_once = ("office/casework/petitions: undo",), True
 
     def do(self):
         rows = f"Nội dung\tCơ quan trả lời\n{self.words}\tSở Y tế"
@@ -82,7 +82,7 @@ class UndonePetitionImport(Case):
 
 
 class UndonePetitionAnswer(Case):
-    takes_back = ("/office/petitions/{id}/answer/undo", "office/petitions/answering: undo")
+    takes_back = ("/office/petitions/{id}/answer/undo", "office/casework/petitions/answering: undo")
     at_once = True
     stays = (Stays("the answer is a draft again", f"{PETITIONS}/17/answer"),)
 
@@ -96,7 +96,7 @@ class UndonePetitionAnswer(Case):
 
 
 class RemovedAnswerFile(Case):
-    takes_back = ("office/petitions/answering: remove",)
+    takes_back = ("office/casework/petitions/answering: remove",)
     PAGE = f"{PETITIONS}/18/answer"
 
     def prepare(self):
@@ -110,7 +110,7 @@ class RemovedAnswerFile(Case):
 
 
 class UndoneEvaluation(Case):
-    takes_back, at_once = ("office/petitions/evaluation: undo",), True
+    takes_back, at_once = ("office/casework/petitions/evaluation: undo",), True
     stays = (
         Stays(TOLD, NEWS, "KN-0013|MARK"),
         Stays("the answer has a history", f"{PETITIONS}/13/answers", "^Đã xảy ra"),
@@ -124,7 +124,7 @@ class UndoneEvaluation(Case):
 
 
 class RemovedTypedLine(Case):
-    takes_back = ("office/petitions/meetings: remove",)
+    takes_back = ("office/casework/petitions/meetings: remove",)
     PAGE = "/office/voter-meetings/typing/41"
 
     def do(self):
@@ -135,7 +135,7 @@ class RemovedTypedLine(Case):
 
 
 class UndoneVoterMeetingCancellation(Case):
-    takes_back, at_once = ("office/petitions/meetings: undo",), True
+    takes_back, at_once = ("office/casework/petitions/meetings: undo",), True
     stays = (
         Stays("calendars see a newer version", ".*ics$", "UID:voter-meeting-40@"),
         Stays(TOLD, NEWS, "08:00 10/01/2027"),
@@ -159,7 +159,7 @@ class UndoneLetterStep(Case):
 
 
 class RestoredLetterScan(Case):
-    takes_back = ("office/letters: remove", "office/letters: restore")
+    takes_back = ("office/casework/letters: remove", "office/casework/letters: restore")
     stays = (
         Stays("a removed scan can be restored", "/office/letters/3", "MARK|Lấy lại|Chưa có tệp"),
     )
@@ -178,7 +178,7 @@ class RestoredLetterScan(Case):
 
 
 class RevokedPermit(Case):
-    takes_back = ("office/letters: revoke",)
+    takes_back = ("office/casework/letters: revoke",)
 
     def do(self):
         self.send(ADMIN, "/office/letters/looks", "Cấp quyền", person=SECRETARY)
@@ -211,7 +211,7 @@ class UndoneReceptionDay(Case):
 
 
 class ReinstatedReceptionDay(Case):
-    takes_back = ("office/letters/reception: cancel",)
+    takes_back = ("office/casework/letters/reception: cancel",)
     stays = (Stays(TOLD, NEWS, "tiếp công dân.*25/01/2027|^Tại Trụ sở tiếp"),)
 
     def do(self):

@@ -13,14 +13,14 @@ from tests.twins.chores import (
 NO_TWINS = {
     **dict.fromkeys(
         (
-            "office/documents/pipeline: erase",
+            "office/sessions/documents/pipeline: erase",
             "office/kit/jobs: erase",
-            "office/library/act_import: erase",
+            "office/decisions/library/act_import: erase",
         ),
-        "a held file was never shown anywhere: tests/office/documents/pipeline/test_holding.py",
+        "a held file was never shown anywhere: tests/office/sessions/documents/pipeline/test_holding.py",
     ),
-    "office/exchange: withdraw": (
-        "another body must recall its paper in the exchange: tests/office/exchange/test_updates.py"
+    "office/papers/exchange: withdraw": (
+        "another body must recall its paper in the exchange: tests/office/papers/exchange/test_updates.py"
     ),
 }
 INTAKE = f"{DOCUMENTS}/intake"
@@ -63,7 +63,7 @@ class DeletedDocument(Case):
 
 
 class UnmarkedSecretItem(Case):
-    takes_back = ("office/documents/dossiers: unmark",)
+    takes_back = ("office/sessions/documents/dossiers: unmark",)
 
     def prepare(self):
         self.item = issue_to_meeting(self, 5)
@@ -76,7 +76,7 @@ class UnmarkedSecretItem(Case):
 
 
 class ErasedSecretDossier(Case):
-    takes_back = ("office/documents/dossiers: erase",)
+    takes_back = ("office/sessions/documents/dossiers: erase",)
 
     def do(self):
         self.item = issue_to_meeting(self, 7)
@@ -89,7 +89,10 @@ class ErasedSecretDossier(Case):
 
 
 class ErasedUpload(Case):
-    takes_back = "office/documents/intake: erase", "office/documents/intake: close"
+    takes_back = (
+        "office/sessions/documents/intake: erase",
+        "office/sessions/documents/intake: close",
+    )
     stays = (Stays("the intake says when a file last came", INTAKE, "mới nhất lúc"),)
 
     def do(self):
@@ -101,7 +104,7 @@ class ErasedUpload(Case):
 
 
 class RestoredUpload(Case):
-    takes_back = ("office/documents/intake: restore",)
+    takes_back = ("office/sessions/documents/intake: restore",)
 
     def prepare(self):
         self.file = upload_document(self)
@@ -114,7 +117,7 @@ class RestoredUpload(Case):
 
 
 class RemovedBar(Case):
-    takes_back = ("office/documents/redaction: remove",)
+    takes_back = ("office/sessions/documents/redaction: remove",)
 
     def prepare(self):
         self.page = PUBLIC_COPY.format(version=issue_document(self, "i44"))
@@ -152,7 +155,7 @@ class RestoredDraftResolution(Case):
 
 
 class UnlinkedPromiseInBrief(Case):
-    takes_back = ("office/item_briefs: unlink",)
+    takes_back = ("office/home/item_briefs: unlink",)
     page = f"{DOCUMENTS}/briefs?item=i42"
 
     def do(self):
@@ -229,7 +232,7 @@ class PaperTakenFromSigning(Case):
 
 
 class WithdrawnConsultation(Case):
-    takes_back = ("office/consultations: withdraw",)
+    takes_back = ("office/public/consultations: withdraw",)
     stays = (Stays("the office keeps it as withdrawn, with its comments", "/office/consultations"),)
 
     def prepare(self):
@@ -243,7 +246,7 @@ class WithdrawnConsultation(Case):
 
 
 class WithdrawnOpinionForm(Case):
-    takes_back = ("office/opinions: withdraw",)
+    takes_back = ("office/decisions/opinions: withdraw",)
     stays = (
         Stays("it stays on record, marked", "/office/decisions$", f"MARK.*({VOID})"),
         Stays("its page says that it is withdrawn", r"/(my|office)/opinions/2\d{4}", "STATUS"),
@@ -276,14 +279,14 @@ class WrittenBallotCase(Case):
 
 
 class WithdrawnWrittenBallot(WrittenBallotCase):
-    takes_back = ("office/opinions/decisions: withdraw",)
+    takes_back = ("office/decisions/opinions/decisions: withdraw",)
 
     def take_back(self):
         self.send(CLERK, self.page, "/withdraw")
 
 
 class AnnulledWrittenBallot(WrittenBallotCase):
-    takes_back = ("office/opinions/decisions: annul",)
+    takes_back = ("office/decisions/opinions/decisions: annul",)
 
     def do(self):
         super().do()

@@ -2,7 +2,7 @@
 
 import re
 
-from office.feedback.cases.forms import DECLINED
+from office.casework.feedback.cases.forms import DECLINED
 from tests.simulation.council import RECEIPT_CODE
 from tests.simulation.people import CITIZEN
 from tests.twins.case import CLERK, OFFICIAL, Case, Stays
@@ -10,7 +10,7 @@ from tests.twins.chores import sample_file
 
 NO_TWINS = {
     "portal/following: reopen": "the name of a template; ReopenedByReporter sends its form",
-    "office/feedback/screening: remove": "a choice for a map point in a form that is not sent yet",
+    "office/casework/feedback/screening: remove": "a choice for a map point in a form that is not sent yet",
 }
 FEEDBACK, UNDO = "/office/feedback", "Hoàn tác"
 NEWS, HISTORY = "/office/notices|mail:", "the public history keeps each step"
@@ -74,7 +74,10 @@ class ResumedReport(Case):
 
 
 class UndoneReportAnswer(Case):
-    takes_back, at_once = ("office/feedback/cases: undo", "office/feedback/cases: remove"), True
+    takes_back, at_once = (
+        ("office/casework/feedback/cases: undo", "office/casework/feedback/cases: remove"),
+        True,
+    )
     stays = (Stays("the answer is a draft again", "/office/cases/426", "MARK"),)
     PAGE = "/office/cases/426"
 
@@ -89,7 +92,7 @@ class UndoneReportAnswer(Case):
 
 
 class DroppedTimeLimit(Case):
-    takes_back = ("office/feedback/screening: drop",)
+    takes_back = ("office/casework/feedback/screening: drop",)
 
     def do(self):
         self.send(CLERK, f"{FEEDBACK}/settings", "Đặt thời hạn", days=2)
@@ -100,7 +103,7 @@ class DroppedTimeLimit(Case):
 
 
 class UndoneOldCases(Case):
-    takes_back, at_once = ("office/feedback/old_cases: undo",), True
+    takes_back, at_once = ("office/casework/feedback/old_cases: undo",), True
 
     def do(self):
         rows = (
@@ -114,7 +117,7 @@ class UndoneOldCases(Case):
 
 
 class ErasedSubmission(Case):
-    takes_back = ("/office/erasure/{id}/erase", "office/citizen_inbox: erase")
+    takes_back = ("/office/erasure/{id}/erase", "office/public/citizen_inbox: erase")
     stays = (
         Stays("the request and the empty entry stay", "/office/(erasure|inbox/)", "Đã xóa|STATUS"),
         Stays("her receipts say so", "portal:/sent", "không xử lý|Đã xóa|chưa lưu nội dung"),
@@ -181,7 +184,7 @@ class ReopenedByReporter(Case):
 
 
 class ReopenedAtCounter(Case):
-    takes_back = ("office/feedback/counter: reopen",)
+    takes_back = ("office/casework/feedback/counter: reopen",)
     stays = reopened(10002, "Giếng đục")
 
     def prepare(self):

@@ -2,44 +2,44 @@
 
 import re
 
-from tests.form_walk import Page
 from tests.simulation.people import DEPARTMENT
+from tests.support.form_walk import Page
 from tests.twins.case import ADMIN, CLERK, DELEGATE, HEAD, OFFICIAL, TECHNICIAN, Case, Stays
 
 NO_TWINS = {
     **dict.fromkeys(
-        ("/account/sso/unlink", "office/accounts: unlink"),
-        "needs an identity provider: tests/office/sso/test_sign_in.py",
+        ("/account/sso/unlink", "office/council/accounts: unlink"),
+        "needs an identity provider: tests/office/council/sso/test_sign_in.py",
     ),
     **dict.fromkeys(
         ("/office/admin/backups/restore", "/set-up/{token}/restore"),
-        "replaces the installation: tests/office/admin/backups/test_second_pc.py",
+        "replaces the installation: tests/office/administration/admin/backups/test_second_pc.py",
     ),
-    "office/admin/backups: close": (
-        "follows a restore: tests/office/admin/backups/test_restored_accounts.py"
+    "office/administration/admin/backups: close": (
+        "follows a restore: tests/office/administration/admin/backups/test_restored_accounts.py"
     ),
-    "/sign-in/reset": "needs the recovery code: tests/office/admin/backups/test_reset.py",
+    "/sign-in/reset": "needs the recovery code: tests/office/administration/admin/backups/test_reset.py",
     "/office/admin/connections/zalo/disconnect": "needs Zalo: tests/office/kit/zalo/test_zalo.py",
     "/office/admin/models/{purpose}/remove": (
-        "needs a model: tests/office/admin/models/test_models.py"
+        "needs a model: tests/office/administration/admin/models/test_models.py"
     ),
-    "office/admin: remove": "needs a server with TLS: tests/office/admin/test_certificates.py",
-    "office/signing: remove": (
-        "needs a signing device: tests/office/signing/test_recorded.py and"
-        " tests/office/signing/test_views.py"
+    "office/administration/admin: remove": "needs a server with TLS: tests/office/administration/admin/test_certificates.py",
+    "office/papers/signing: remove": (
+        "needs a signing device: tests/office/papers/signing/test_recorded.py and"
+        " tests/office/papers/signing/test_views.py"
     ),
     **dict.fromkeys(
-        ("office/signing/mobile: cancel", "office/signing/mobile: unlink"),
-        "needs the signing service: tests/office/signing/mobile/test_signing.py",
+        ("office/papers/signing/mobile: cancel", "office/papers/signing/mobile: unlink"),
+        "needs the signing service: tests/office/papers/signing/mobile/test_signing.py",
     ),
-    "office/centre/sharing: withdraw": (
-        "needs a second council: tests/office/centre/sharing/test_sharing.py"
+    "office/oversight/centre/sharing: withdraw": (
+        "needs a second council: tests/office/oversight/centre/sharing/test_sharing.py"
     ),
-    "office/centre/wall: withdraw": "needs a display: tests/office/centre/wall/test_wall.py",
+    "office/oversight/centre/wall: withdraw": "needs a display: tests/office/oversight/centre/wall/test_wall.py",
     "/office/rehearsal/stop": "stops another process: tests/office/test_rehearsing.py",
-    "office/roster: reinstate": "the name of the form that ends a suspension, which has a case",
+    "office/council/roster: reinstate": "the name of the form that ends a suspension, which has a case",
     "/office/setup/end": "the guide's last step, which takes nothing back",
-    "office/session/membership: close": (
+    "office/sessions/session/membership: close": (
         "closes the accounts of an import's leavers, as the case of /office/roster/{id}/leave does"
     ),
 }
@@ -86,7 +86,7 @@ class UndoneNewDelegate(Case):
 
 
 class DelegateWhoNeverServed(Case):
-    takes_back = ("/office/roster/{id}/leave", "office/roster: close")
+    takes_back = ("/office/roster/{id}/leave", "office/council/roster: close")
     stays = (Stays(CLOSED, "/office/roster$", "MARK.*Đã khóa"),)
 
     def do(self):
@@ -169,7 +169,7 @@ class EndedCommitteePost(Case):
 
 
 class RemovedDepartmentPost(Case):
-    takes_back = ("office/units: remove",)
+    takes_back = ("office/council/units: remove",)
     stays = (
         Stays(
             TOLD,
@@ -257,7 +257,7 @@ class RemovedClerksDuty(Case):
 
 
 class ClosedStaffAccount(Case):
-    takes_back = ("office/accounts: close",)
+    takes_back = ("office/council/accounts: close",)
     stays = (Stays(CLOSED, "/office/(roster$|people/vp.thu)", "MARK.*Đã khóa|STATUS", ADMIN),)
 
     def do(self):

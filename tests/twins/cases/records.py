@@ -13,15 +13,15 @@ from tests.twins.chores import sample_file
 
 NO_TWINS = {
     "StopPresenting": "the next step of a sitting, which takes nothing back",
-    "office/library: close": "a field of a search result, which says that it is a close match",
-    "office/record/recordings: delete": "a column, which holds the day of deletion",
-    "office/library/act_import: cancel": (
+    "office/decisions/library: close": "a field of a search result, which says that it is a close match",
+    "office/decisions/record/recordings: delete": "a column, which holds the day of deletion",
+    "office/decisions/library/act_import: cancel": (
         "it stops a running job, and here each has ended: "
-        "tests/office/library/act_import/test_views.py"
+        "tests/office/decisions/library/act_import/test_views.py"
     ),
-    "office/legal_review: remove": (
+    "office/oversight/legal_review: remove": (
         "it is offered only after an answer has been overdue for weeks: "
-        "tests/office/legal_review/test_half_year.py"
+        "tests/office/oversight/legal_review/test_half_year.py"
     ),
 }
 MINUTES, RESOLUTIONS = "/office/sessions/1/minutes", "/office/sessions/1/resolutions/items"
@@ -29,7 +29,7 @@ LIBRARY, IMPORT = "/office/library", "/office/library/import"
 
 
 class DeletedLineOfMinutes(Case):
-    takes_back = ("office/record/minutes: delete",)
+    takes_back = ("office/decisions/record/minutes: delete",)
 
     def do(self):
         self.page = self.send(CLERK, f"{MINUTES}?line=speech:158", "insert", text=self.words).path
@@ -39,7 +39,7 @@ class DeletedLineOfMinutes(Case):
 
 
 class RestoredLineOfMinutes(Case):
-    takes_back = ("office/record/minutes: restore",)
+    takes_back = ("office/decisions/record/minutes: restore",)
 
     def do(self):
         edited = self.send(CLERK, f"{MINUTES}?line=speech:162", "act=change", text=self.words)
@@ -52,7 +52,7 @@ class RestoredLineOfMinutes(Case):
 class UndoneReplacementInTranscripts(Case):
     takes_back = (
         "/office/sessions/{session}/transcripts/replace/undo",
-        "office/record/transcripts: undo",
+        "office/decisions/record/transcripts: undo",
     )
 
     def do(self):
@@ -64,7 +64,7 @@ class UndoneReplacementInTranscripts(Case):
 
 
 class UndoneEditOfResolution(Case):
-    takes_back = ("office/record/resolutions: undo",)
+    takes_back = ("office/decisions/record/resolutions: undo",)
     page = f"{RESOLUTIONS}/i36?at=p9"
 
     def do(self):
@@ -75,7 +75,7 @@ class UndoneEditOfResolution(Case):
 
 
 class UnrelatedResolution(Case):
-    takes_back = ("office/record/resolutions: unrelate",)
+    takes_back = ("office/decisions/record/resolutions: unrelate",)
     page = f"{RESOLUTIONS}/i35"
 
     def do(self):
@@ -89,7 +89,7 @@ class UnrelatedResolution(Case):
 
 
 class UnconfirmedRepeal(Case):
-    takes_back = ("office/supervision/life: unconfirm",)
+    takes_back = ("office/oversight/supervision/life: unconfirm",)
     stays = (
         Stays(
             "a version was published meanwhile", "/office/publishing/editions/resolutions/43-2024"
@@ -112,7 +112,7 @@ class UnconfirmedRepeal(Case):
 
 
 class UndoneRejectionOfAmendment(Case):
-    takes_back, at_once = ("office/supervision/life: undo",), True
+    takes_back, at_once = ("office/oversight/supervision/life: undo",), True
 
     def do(self):
         self.page = self.send(CLERK, f"{LIBRARY}/n12", r"\?reject")
@@ -122,7 +122,7 @@ class UndoneRejectionOfAmendment(Case):
 
 
 class RemovedImportedAct(Case):
-    takes_back = ("office/library/act_import: remove",)
+    takes_back = ("office/decisions/library/act_import: remove",)
     stays = (Stays("the last import's report stays", IMPORT, "^Đã đọc 1 trong 1 tệp"),)
 
     def do(self):
@@ -175,7 +175,7 @@ class RemovedSurvey(Case):
 
 
 class RestoredLineOfProceedings(Case):
-    takes_back = ("office/proceedings: restore",)
+    takes_back = ("office/oversight/proceedings: restore",)
 
     def do(self):
         self.page = self.link(CLERK, "/office/meetings/2/papers/minutes", "line=(?!end|new)")
@@ -186,7 +186,7 @@ class RestoredLineOfProceedings(Case):
 
 
 class WithdrawnAnswerOnPaper(Case):
-    takes_back = ("office/paperwork: withdraw",)
+    takes_back = ("office/papers/paperwork: withdraw",)
     page = "/office/papers/hearing-plan/6"
 
     def prepare(self):

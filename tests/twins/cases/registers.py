@@ -9,7 +9,12 @@ NO_TWINS = {
         "the name of an icon",
     ),
     **dict.fromkeys(
-        ("office/news: cancel", "office/news: remove", "office/news: undo", "portal/phone: remove"),
+        (
+            "office/public/news: cancel",
+            "office/public/news: remove",
+            "office/public/news: undo",
+            "portal/phone: remove",
+        ),
         "a script changes a form that is not sent yet",
     ),
 }
@@ -148,7 +153,7 @@ class RemovedCalendarLine(Case):
 
 
 class RevokedCalendarAddress(Case):
-    takes_back = ("office/calendars: revoke", "office: revoke")
+    takes_back = ("office/planning/calendars: revoke", "office: revoke")
 
     def do(self):
         self.send(DELEGATE, "/my/calendar/feed")
@@ -169,7 +174,7 @@ class RevokedKey(Case):
 
 
 class RemovedEmblem(Case):
-    takes_back = ("office/publishing/look: remove",)
+    takes_back = ("office/public/publishing/look: remove",)
 
     def do(self):
         self.send(CLERK, "/office/portal-look", files={"file": sample_file(self, "png")})
@@ -200,7 +205,7 @@ class DeletedArticle(Case):
 
 
 class DeletedOpinionForm(Case):
-    takes_back = ("office/opinions: delete",)
+    takes_back = ("office/decisions/opinions: delete",)
 
     def do(self):
         asked = {"question": self.words, "options": "Có\nKhông", "day": self.day(5)}
@@ -211,7 +216,10 @@ class DeletedOpinionForm(Case):
 
 
 class DeletedWrittenBallot(Case):
-    takes_back = ("office/opinions/decisions: delete", "office/opinions/decisions: remove")
+    takes_back = (
+        "office/decisions/opinions/decisions: delete",
+        "office/decisions/opinions/decisions: remove",
+    )
 
     def do(self):
         asked = {"question": self.words, "day": self.day(5), "body": "Thường trực"}
@@ -224,7 +232,7 @@ class DeletedWrittenBallot(Case):
 
 
 class DeletedConsultation(Case):
-    takes_back = ("office/consultations: delete",)
+    takes_back = ("office/public/consultations: delete",)
 
     def do(self):
         self.page = self.send(CLERK, "/office/consultations/new", about=self.words)

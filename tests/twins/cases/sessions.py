@@ -2,8 +2,8 @@
 
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import AddPerson, EndMandate
-from tests.form_walk import Page
-from tests.office.maps.province import collection, square
+from tests.office.council.maps.province import collection, square
+from tests.support.form_walk import Page
 from tests.twins.case import (
     ADMIN,
     CLERK,
@@ -18,15 +18,15 @@ NO_TWINS = {
     "DeleteSession": "only pages send it: see the case of /office/sessions/{session}/delete",
     "GiveUpGroupRoom": "only a page sends it: see the case of …/groups/{room}/give-up",
     **dict.fromkeys(
-        ("office/kit/preview: undo", "office/session/importing: remove"),
+        ("office/kit/preview: undo", "office/sessions/session/importing: remove"),
         "changes the preview of an import, which has stored nothing yet",
     ),
-    "office/session/questioning: withdraw": (
+    "office/sessions/session/questioning: withdraw": (
         "repeats in public a closed sitting's WithdrawPromise, which has a case"
     ),
-    "office/session/settings: undo": "the name of a setting",
+    "office/sessions/session/settings: undo": "the name of a setting",
     "/office/sessions/{session}/personnel/restore": (
-        "only notes that the clerk has corrected the roster: tests/office/personnel/test_pages.py"
+        "only notes that the clerk has corrected the roster: tests/office/decisions/personnel/test_pages.py"
     ),
 }
 NEXT = 8  # the session that both councils prepare
@@ -162,7 +162,7 @@ class UninvitedGuest(Case):
 
 
 class RevokedGuestLink(Case):
-    takes_back = ("office/invitations: revoke",)
+    takes_back = ("office/planning/invitations: revoke",)
     path = "/office/meetings/6/people/KM03"
 
     def do(self):
@@ -193,7 +193,7 @@ class GivenUpGroup(InNextSession):
 
 
 class RemovedRemoteRoom(InNextSession):
-    takes_back = ("office/session/people: remove",)
+    takes_back = ("office/sessions/session/people: remove",)
 
     def do(self):
         self.send(CLERK, f"{PREPARED}/people", room_name=self.words)
@@ -225,7 +225,7 @@ class ResetMeetingSettings(Case):
 
 
 class RemovedTopicProposal(InNextSession):
-    takes_back = ("office/questioning_plan: remove",)
+    takes_back = ("office/oversight/questioning_plan: remove",)
 
     def do(self):
         self.send(CLERK, f"{PREPARED}/questioning", author="Tổ số 1", proposal=self.words)
@@ -235,7 +235,7 @@ class RemovedTopicProposal(InNextSession):
 
 
 class DroppedTopic(InNextSession):
-    takes_back = ("office/session/questioning: drop",)
+    takes_back = ("office/sessions/session/questioning: drop",)
 
     def do(self):
         self.send(CLERK, f"{PREPARED}/questioning", title=self.words, respondents=[GUEST])
@@ -245,7 +245,7 @@ class DroppedTopic(InNextSession):
 
 
 class UnlistedRespondent(InNextSession):
-    takes_back = ("office/session/questioning: unlist",)
+    takes_back = ("office/sessions/session/questioning: unlist",)
 
     def do(self):
         holder = {"person": "KM05", "office": "Giám đốc", "body": self.words}
@@ -294,7 +294,7 @@ class RoleTakenInSession(InNextSession):
 
 
 class RemovedOutlines(Case):
-    takes_back = ("office/maps: remove",)
+    takes_back = ("office/council/maps: remove",)
 
     def prepare(self):
         self.send(ADMIN, "/office/maps", "remove=.*geojson")

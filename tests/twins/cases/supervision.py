@@ -84,7 +84,7 @@ class UnrecordedNoticeOfSupervision(Case):
 
 
 class CancelledVisit(Case):
-    takes_back = ("office/supervision/visits: cancel",)
+    takes_back = ("office/oversight/supervision/visits: cancel",)
     stays = (
         *CALLED_OFF,
         Stays("a mail has gone", "mail:", r"^(--$|Chọn việc nào|Subject: \d+ thông báo)"),

@@ -50,7 +50,7 @@ def ask_question(case: Case, topic: str) -> str:
 
 
 class WithdrawnTask(Case):
-    takes_back = ("office/tasks/detail: withdraw",)
+    takes_back = ("office/casework/tasks/detail: withdraw",)
     stays = (
         Stays("it is kept, marked as withdrawn", f"{TASK}/(20001|new)", "STATUS"),
         Stays("it is kept, marked as withdrawn", "/office/search", "Đã thu hồi.*MARK|kết quả cho"),
@@ -68,7 +68,7 @@ class WithdrawnTask(Case):
 
 
 class ReopenedTaskThatWasGivenUp(Case):
-    takes_back = ("office/tasks/detail: reopen",)
+    takes_back = ("office/casework/tasks/detail: reopen",)
     stays = (
         Stays(
             "the lead is told both times", TOLD, "Tình trạng nhiệm vụ NV-0039|^Nội dung thử MARK"
@@ -85,7 +85,7 @@ class ReopenedTaskThatWasGivenUp(Case):
 
 
 class ReopenedTaskGivenUpAgain(Case):
-    takes_back = ("office/tasks/detail: give-up",)
+    takes_back = ("office/casework/tasks/detail: give-up",)
     stays = (Stays("the lead is told each time", NOTICES, "Tình trạng nhiệm vụ.*MARK"),)
 
     def prepare(self):
@@ -100,7 +100,7 @@ class ReopenedTaskGivenUpAgain(Case):
 
 
 class RevokedLinkOfTask(Case):
-    takes_back = ("office/assignments: revoke",)
+    takes_back = ("office/casework/assignments: revoke",)
     stays = (
         Stays(
             "the link's log keeps its uses",
@@ -117,7 +117,7 @@ class RevokedLinkOfTask(Case):
 
 
 class WithdrawnRequestForExplanation(Case):
-    takes_back = ("office/tasks/escalation: withdraw",)
+    takes_back = ("office/casework/tasks/escalation: withdraw",)
     stays = (
         Stays(
             "it is kept, marked as withdrawn",
@@ -137,7 +137,7 @@ class WithdrawnRequestForExplanation(Case):
 
 
 class WithdrawnWrittenQuestion(Case):
-    takes_back = ("office/written_questions: withdraw",)
+    takes_back = ("office/oversight/written_questions: withdraw",)
     stays = (
         Stays("it is kept, marked as withdrawn", f"/my$|{QUESTIONS}$", "MARK.*Đã rút"),
         Stays("it is kept, marked as withdrawn", f"(/my/questions|{QUESTIONS})/20001", "STATUS"),
@@ -157,7 +157,7 @@ class WithdrawnWrittenQuestion(Case):
 
 
 class ReopenedTaskOfQuestion(Case):
-    takes_back = ("office/tasks/detail: reopen",)
+    takes_back = ("office/casework/tasks/detail: reopen",)
     stays = (
         Stays("the task keeps its report, and is unsatisfactory", f"{TASK}/10002"),
         Stays(
@@ -214,7 +214,7 @@ class ReaddressedQuestion(Case):
 
 
 class ObjectionTakenOffAgenda(Case):
-    takes_back = ("office/written_questions: remove",)
+    takes_back = ("office/oversight/written_questions: remove",)
     stays = (
         Stays(
             "the delegate has accepted the answer instead",

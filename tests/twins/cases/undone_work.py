@@ -6,12 +6,15 @@ from tests.twins.chores import sample_file
 
 NO_TWINS = {
     **dict.fromkeys(
-        ("office/supervision/visits: remove", "office/supervision/visits: drop"),
-        "a script changes a phone's notes: tests/office/supervision/visits/test_in_browser.py",
+        (
+            "office/oversight/supervision/visits: remove",
+            "office/oversight/supervision/visits: drop",
+        ),
+        "a script changes a phone's notes: tests/office/oversight/supervision/visits/test_in_browser.py",
     ),
-    "office/supervision/visits: restore": "only a label. `RestoredVisit` presses its button",
-    "office/supervision/visits: reopen": "only a label. `ReopenedRecordOfVisit` presses its button",
-    "office/supervision/visits: unsign": "only a label. `UnsignedRecordOfVisit` presses its button",
+    "office/oversight/supervision/visits: restore": "only a label. `RestoredVisit` presses its button",
+    "office/oversight/supervision/visits: reopen": "only a label. `ReopenedRecordOfVisit` presses its button",
+    "office/oversight/supervision/visits: unsign": "only a label. `UnsignedRecordOfVisit` presses its button",
 }
 TASKS, VISITS, UNDO = "/office/tasks", "/office/supervision/visits", "Hoàn tác"
 ABSENCES, HEARINGS = f"{TASKS}/absences", "/office/kpi/hearings"
@@ -92,7 +95,7 @@ class UndoneChangeOfLead(Undone):
 
 
 class UndoneReportOfOfficial(Undone):
-    takes_back, person = ("/office/work/{id}/undo", "office/tasks/doing: undo"), OFFICIAL
+    takes_back, person = ("/office/work/{id}/undo", "office/casework/tasks/doing: undo"), OFFICIAL
 
     def prepare(self):
         self.send(OFFICIAL, "/office/work/45", "act=draft", text=self.words, claim="partly_done")
@@ -135,7 +138,7 @@ class UndoneRequestOnLink(Undone):
 
 
 class RemovedEvidenceOfReport(Case):
-    takes_back = ("office/tasks/doing: remove",)
+    takes_back = ("office/casework/tasks/doing: remove",)
 
     def prepare(self):
         self.send(OFFICIAL, "/office/work/9", "act=draft", text="Đang kiểm kê", claim="partly_done")
@@ -148,7 +151,7 @@ class RemovedEvidenceOfReport(Case):
 
 
 class UndoneRequestForExplanation(Undone):
-    takes_back = ("office/tasks/escalation: undo",)
+    takes_back = ("office/casework/tasks/escalation: undo",)
     stays = (
         Stays("the lead is told", f"{NOTICES}|mail:", "Không cần giải trình nhiệm vụ NV-0024"),
         Stays("a mail has gone", "mail:", "MARK|Yêu cầu giải trình nhiệm vụ NV-0024"),
@@ -159,7 +162,7 @@ class UndoneRequestForExplanation(Undone):
 
 
 class UndoneVerdictOnExplanation(Undone):
-    takes_back = ("office/tasks/escalation: undo",)
+    takes_back = ("office/casework/tasks/escalation: undo",)
     stays = (
         Stays("the lead is told", f"{NOTICES}|mail:", f"{RETRACTED}0001"),
         Stays("a mail has gone", "mail:", "MARK|NV-0001 không được chấp nhận"),
@@ -170,7 +173,7 @@ class UndoneVerdictOnExplanation(Undone):
 
 
 class RemovedUrging(Case):
-    takes_back = ("office/tasks/escalation: remove",)
+    takes_back = ("office/casework/tasks/escalation: remove",)
 
     def do(self):
         self.send(CLERK, f"{TASKS}/38/escalate/steps/urge/entered", notation="901/HĐND-VP")
@@ -180,7 +183,7 @@ class RemovedUrging(Case):
 
 
 class DroppedHearingOfKpi(Case):
-    takes_back = ("office/tasks/kpi: drop",)
+    takes_back = ("office/casework/tasks/kpi: drop",)
 
     def do(self):
         self.page = self.send(CLERK, f"{HEARINGS}/entries", title=self.words, day=self.day())
@@ -190,14 +193,14 @@ class DroppedHearingOfKpi(Case):
 
 
 class UndoneTargetOfKpi(Undone):
-    takes_back = ("office/tasks/kpi: undo",)
+    takes_back = ("office/casework/tasks/kpi: undo",)
 
     def do(self):
         self.page = self.send(CLERK, f"{HEARINGS}/target", basis=self.words)
 
 
 class RemovedAbsenceOfOfficial(Case):
-    takes_back = ("office/tasks/reminders: remove",)
+    takes_back = ("office/casework/tasks/reminders: remove",)
     stays = (Stays("the deputy is told", "mail:syt.lam", "đã được sửa hoặc thu hồi"),)
 
     def do(self):
@@ -209,7 +212,7 @@ class RemovedAbsenceOfOfficial(Case):
 
 
 class UndoneAbsenceOfClerk(Undone):
-    takes_back = ("office/tasks/reminders: undo",)
+    takes_back = ("office/casework/tasks/reminders: undo",)
     stays = (
         Stays("a mail has gone, and the deputy is told", "mail:vp02", "(?i)ủy quyền|^Hiệu lực từ"),
     )
@@ -220,7 +223,7 @@ class UndoneAbsenceOfClerk(Undone):
 
 
 class RevokedCalendarOfTasks(Case):
-    takes_back = ("office/tasks/reminders: revoke",)
+    takes_back = ("office/casework/tasks/reminders: revoke",)
 
     def do(self):
         self.send(OFFICIAL, f"{TASKS}/feed")
@@ -230,7 +233,7 @@ class RevokedCalendarOfTasks(Case):
 
 
 class UndoneWordOfVoters(Undone):
-    takes_back = ("office/ledger: undo",)
+    takes_back = ("office/oversight/ledger: undo",)
 
     def do(self):
         said = {"place": "xã Ưu Lộc", "word": "not_done", "remark": self.words}
@@ -238,7 +241,7 @@ class UndoneWordOfVoters(Undone):
 
 
 class UndoneReturnOfAnswer(Undone):
-    takes_back = ("office/ledger: undo",)
+    takes_back = ("office/oversight/ledger: undo",)
     stays = (
         Stays("a mail has gone, and the body is told", "mail:uuloc", "KN-0001|^Lý do: Cử tri"),
     )
@@ -248,7 +251,7 @@ class UndoneReturnOfAnswer(Undone):
 
 
 class UntiedPetition(Case):
-    takes_back = ("office/ledger: untie",)
+    takes_back = ("office/oversight/ledger: untie",)
     thread = "/office/ledger/thread?question=1%3A264"
 
     def do(self):
@@ -268,7 +271,7 @@ class UndoneSupervision(Undone):
 
 
 class UndoneVisit(Undone):
-    takes_back = ("office/supervision/visits: undo",)
+    takes_back = ("office/oversight/supervision/visits: undo",)
 
     def do(self):
         planned = {"place": "xã Ưu Lộc", "day": self.day(3), "departure": "07:00"}
@@ -307,7 +310,7 @@ class ReopenedRecordOfVisit(Case):
 
 
 class UnsignedRecordOfVisit(Case):
-    takes_back = ("office/supervision/visits: close",)
+    takes_back = ("office/oversight/supervision/visits: close",)
     stays = (Stays("each change raises the sequence number", CALENDAR_FEEDS, "^UID:visit-3@"),)
 
     def do(self):

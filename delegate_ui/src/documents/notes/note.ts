@@ -1,4 +1,4 @@
-/** What a person keeps for themselves; `office/documents/notes/shapes.py` is its twin. */
+/** What a person keeps for themselves; `office/sessions/documents/notes/shapes.py` is its twin. */
 
 import type { Box } from "../../../../hub/client/documents/lines.ts";
 

@@ -1,4 +1,4 @@
-/** What an article may hold. The server keeps the same tags, in office/news/markup.py. */
+/** What an article may hold. The server keeps the same tags, in office/public/news/markup.py. */
 
 import {
   DOMParser as SchemaParser,

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from tests.browsing import KEPT, pictured_now
 from tests.hub.client.conftest import Wall
+from tests.support.browsing import KEPT, pictured_now
 
 pytestmark = pytest.mark.slow
 

@@ -19,7 +19,7 @@ from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.electing import CHIEF, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import PRESENT_80
-from tests.office.personnel.council import COUNCIL_CHAIR, Hall
+from tests.office.decisions.personnel.council import COUNCIL_CHAIR, Hall
 
 CONFIRMING = "Thông qua Nghị quyết xác nhận kết quả bầu"
 

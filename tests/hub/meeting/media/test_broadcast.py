@@ -9,7 +9,7 @@ from hub.meeting.people import Party
 from hub.meeting.speaking.floor import GiveFloorTo
 from tests.hub.meeting.media.gates_helpers import CLOSE, FEED, REOPEN, apart
 from tests.hub.meeting.sentences import CHAIR, items
-from tests.office.publishing.published import Planted
+from tests.office.public.publishing.published import Planted
 
 
 def moved_on(meeting, item: str):

@@ -29,8 +29,8 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from hub.record.proof import verify_journal
-from office.record.archive.record import JournalWithBoxes, write_record
-from office.record.archive.verify import read_journal
+from office.decisions.record.archive.record import JournalWithBoxes, write_record
+from office.decisions.record.archive.verify import read_journal
 from tests.hub.meeting.hosted import body, hosted, meet
 from tests.hub.meeting.sentences import CHAIR, CLERK, START, Sitting85, plan
 from tests.hub.meeting.sitting.hosted_helpers import prepare

@@ -9,8 +9,8 @@ from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.sitting.membership import people_part
 from hub.meeting.sitting.namesakes import apart
 from hub.meeting.state.meeting import Meeting
-from office.official.document import Table
-from office.session.paper.sheets import PrintRequest, sheet
+from office.sessions.session.paper.sheets import PrintRequest, sheet
+from office.text.official.document import Table
 from tests.hub.meeting.sentences import START, Sitting85
 
 NAME = "Nguyễn Văn Hòa"

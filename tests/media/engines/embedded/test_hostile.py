@@ -23,7 +23,7 @@ from media.transport.webrtc import MAX_RTCP_SSRCS
 from tests.media.devices import MEETING, Device, Grey, Tone, World, until
 from tests.media.packets import packet
 from tests.media.transport.stun_helpers import binding_request
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL
 

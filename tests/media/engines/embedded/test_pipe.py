@@ -25,7 +25,7 @@ from media.rtp.pipe_messages import (
     TrackId,
 )
 from tests.media.devices import World, until
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 NAME = TrackId("31", "person/A82", "voice", "0a1b").encode()
 

@@ -19,12 +19,12 @@ from media.engines.interface import (
     SlotSpec,
     SubscribeRequest,
 )
-from tests.machine import needs
 from tests.media.control.helpers import A1, A82, OPEN, Hub, a_process, started
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 from tests.media.servers import Server, a_janus, reachable
-from tests.pace import PATIENCE
-from tests.ports import free_port
+from tests.support.machine import needs
+from tests.support.pace import PATIENCE
+from tests.support.ports import free_port
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

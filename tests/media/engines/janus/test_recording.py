@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.machine import needs
 from tests.media import recorded
 from tests.media.control.helpers import Hub
 from tests.media.devices import MEETING
 from tests.media.recording.helpers import one_life
 from tests.media.servers import reachable
+from tests.support.machine import needs
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]

@@ -7,7 +7,7 @@ import pytest
 from media.engines.janus.process import JanusNotInstalled, JanusProcess
 from media.engines.janus.sdp_munging import DUMMY_CANDIDATE, sanitize, set_msids
 from media.engines.janus.servers import JanusServers
-from tests.machine import needs
+from tests.support.machine import needs
 
 OFFER = """v=0
 a=group:BUNDLE 0 1

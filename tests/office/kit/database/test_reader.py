@@ -13,8 +13,8 @@ from db.engine import truncate_wal
 from db.postgres import OFFICE_MAX_CONNECTIONS
 from db.reader import read_scope, reader_of
 from hub.auth.audit import ActingUser
-from office.deadlines.calculator import load_deadlines
-from office.deadlines.tables import days
+from office.council.deadlines.calculator import load_deadlines
+from office.council.deadlines.tables import days
 from office.kit.changes import change
 
 pytestmark = pytest.mark.both_databases

@@ -6,10 +6,10 @@ from typing import get_args, get_type_hints
 import pytest
 from sqlalchemy import JSON, create_engine, literal, select
 
+from office.casework.tasks.tables import tasks
 from office.kit.database.migrate import load_metadata
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.registry import slices
-from office.tasks.tables import tasks
 
 
 def descendants(kind):

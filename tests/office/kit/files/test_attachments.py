@@ -10,13 +10,13 @@ from msgspec.structs import force_setattr, replace
 from db.engine import write
 from hub.auth.service import DAY, Door
 from hub.errors import UserError
-from office.guests.tables import guests
 from office.kit.changes import change
 from office.kit.files import maintenance
 from office.kit.files.content import storage_key
 from office.kit.files.tables import attachments
 from office.kit.jobs import Job, enqueue, queue
 from office.kit.jobs.tables import jobs
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN, SON, THE_HUB
 from tests.office.kit.files.sending import GUEST, PDF, TUS, add_guest, announce, patch, post, upload
 

@@ -5,10 +5,10 @@ import os
 import pytest
 
 from hub.auth.service import Door
-from tests.browsing import faults
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.office.kit.files.sending import GUEST, PDF, add_guest
-from tests.pace import PATIENCE_MS
+from tests.support.browsing import faults
+from tests.support.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 

@@ -12,7 +12,7 @@ from hub.auth.service import Door
 from tests.hub.served import a_hub
 from tests.office.kit.files.sending import GUEST, PDF, add_guest, announce, patch, upload
 from tests.office.secretariat import Visitor
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(180)]
 

@@ -9,16 +9,16 @@ from hub import quota
 from hub.auth.service import Door
 from hub.errors import UserError
 from hub.settings import Settings
-from office.admin.health.checks import check_disk
-from office.exchange.tables import inbox, link
-from office.feedback.photos.storage import prepare_photo
+from office.administration.admin.health.checks import check_disk
+from office.casework.feedback.photos.storage import prepare_photo
 from office.kit.files.quota import require_quota, used_mb
-from office.ml_models.files import require_space
-from office.submissions.files import save_sealed
+from office.papers.exchange.tables import inbox, link
+from office.public.submissions.files import save_sealed
+from office.text.ml_models.files import require_space
 from tests.hub.auth.hall import ADMIN
-from tests.office.exchange.councils import rounds, two_councils
 from tests.office.kit.files.sending import PDF, add_guest, announce, patch
 from tests.office.kit.register.stock import on_sqlite
+from tests.office.papers.exchange.councils import rounds, two_councils
 
 MB = 1 << 20
 

@@ -9,7 +9,7 @@ import pytest
 from hub.settings import Settings
 from office.kit.files.store import BucketUnavailable, open_store
 from tests.office.kit.files.helpers import s3
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = pytest.mark.slow
 

@@ -18,7 +18,7 @@ from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Retry
 from tests.hub.served import closed_port
 from tests.office.kit.files.helpers import s3
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 
 @pytest.fixture(params=["folder", "s3", "database"])

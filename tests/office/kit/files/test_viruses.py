@@ -19,7 +19,7 @@ from office.kit.registry import pages
 from office.routes import build_routes
 from tests.hub.web.guests import forms_of
 from tests.office.kit.files.sending import NEW, PDF, add_guest, upload
-from tests.scanner import MARK, VIRUS, imitation, use_scanner
+from tests.support.scanner import MARK, VIRUS, imitation, use_scanner
 
 ROOT = Path(__file__).parents[4]
 SOURCES = ("hub", "office", "portal", "nghitruong", "chair_console", "delegate_ui", "room_display")
@@ -32,8 +32,8 @@ READERS = {
     "hub/web/requests.py": "only `office/routes.py` lets it take files",
     "office/routes.py": "`_scan_first`",
     "office/kit/files/tus.py": "`open_upload`",
-    "office/documents/intake/jobs.py": "the rendition's job, and `import_file` for an act",
-    "office/signing/plugin/whole_file.py": "`_accept`",
+    "office/sessions/documents/intake/jobs.py": "the rendition's job, and `import_file` for an act",
+    "office/papers/signing/plugin/whole_file.py": "`_accept`",
     "portal/kit/handlers.py": "`_respond`",
     "nghitruong/province/page.py": "`actions._read_entries`",
     "nghitruong/province/control.py": "the same",

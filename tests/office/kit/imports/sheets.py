@@ -4,12 +4,12 @@ from datetime import date
 
 import msgspec
 
+from office.casework.letters.importing import forms as letter_forms
+from office.casework.letters.importing.reader import LetterReader
+from office.casework.tasks.importing import forms as task_forms
+from office.casework.tasks.importing.reader import TaskReader
 from office.kit.imports.draft import ImportDraft
-from office.kit.tables.review import Decisions
-from office.letters.importing import forms as letter_forms
-from office.letters.importing.reader import LetterReader
-from office.tasks.importing import forms as task_forms
-from office.tasks.importing.reader import TaskReader
+from office.kit.tabular.review import Decisions
 
 TODAY = date(2027, 1, 4)
 TASK_HEADINGS = "Nhiệm vụ", "Cơ quan chủ trì", "Ngày giao", "Thời hạn", "Tình trạng"

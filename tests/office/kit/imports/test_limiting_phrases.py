@@ -5,10 +5,10 @@ from random import Random
 import msgspec
 import pytest
 
-from office.kit.tables.problems import Severity
-from tests.limiting_phrases import with_limit
+from office.kit.tabular.problems import Severity
+from tests.office.casework.petitions.importing import files
 from tests.office.kit.imports import sheets
-from tests.office.petitions.importing import files
+from tests.support.limiting_phrases import with_limit
 
 TRIES = 40  # for each cell
 DEADLINES = (

@@ -2,6 +2,8 @@
 
 import pytest
 
+from tests.office.casework.petitions.importing import files
+from tests.office.casework.petitions.importing.files import as_csv, as_xlsx
 from tests.office.kit.imports.sheets import (
     LETTER_HEADINGS,
     TASK_HEADINGS,
@@ -13,8 +15,6 @@ from tests.office.kit.imports.sheets import (
     stored,
     task,
 )
-from tests.office.petitions.importing import files
-from tests.office.petitions.importing.files import as_csv, as_xlsx
 
 
 def _tasks(*rows):

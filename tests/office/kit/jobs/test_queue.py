@@ -27,9 +27,9 @@ from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from office.kit.notices import unread
 from office.kit.registry import job_kinds
-from tests.failures import expects_error
 from tests.office.kit.jobs.stored import enqueue_stored
-from tests.pace import PATIENCE
+from tests.support.failures import expects_error
+from tests.support.pace import PATIENCE
 
 
 class Queue:

@@ -13,16 +13,16 @@ from hub.clock import localtime
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.settings import Settings
-from office.exchange import outbox as exchange
-from office.exchange.rounds import ROUND
-from office.exchange.tables import outbox as packages
 from office.kit.jobs import JobKind, Retry, enqueue, queue, wake
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import MAX_PASSES, Worker
 from office.kit.notices.mail import sending_time
 from office.kit.notices.sender import mail_job
 from office.kit.registry import job_kinds
-from office.subscriptions.tables import subscribers
+from office.papers.exchange import outbox as exchange
+from office.papers.exchange.rounds import ROUND
+from office.papers.exchange.tables import outbox as packages
+from office.public.subscriptions.tables import subscribers
 from tests.office.kit.register.stock import on_sqlite
 
 HOUR = 60 * MINUTE

@@ -16,8 +16,8 @@ from hub.meeting.state.vote_state import VoteStage
 from office.kit.live import sockets, watcher
 from office.kit.live.watcher import NORMAL_PACE, VOTING_PACE, Listener, Watcher, read_changes
 from tests.hub.auth.hall import CLERK, HA, THE_HUB
+from tests.office.casework.tasks.conftest import shop
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.tasks.conftest import shop
 
 __all__ = ["shop"]
 PATH = "/office/tasks/changes"

@@ -9,7 +9,7 @@ from hub.auth.service import Door
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.office.secretariat import Visitor
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 DAYS = "/office/tasks/reminders"

@@ -8,7 +8,7 @@ import pytest
 from aiosmtpd.controller import Controller
 
 from hub.settings import Settings
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 ADDRESS = "lam@example.test"
 

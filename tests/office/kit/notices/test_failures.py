@@ -7,15 +7,15 @@ from sqlalchemy import event
 
 from db.engine import write
 from hub.auth.service import DAY
+from office.casework.tasks import operations
+from office.casework.tasks.doing.tables import keys
 from office.kit.jobs import Outcome
 from office.kit.notices.failures import MAIL_KINDS, note_failure
 from office.kit.notices.tables import failed_mails
 from office.kit.registry import implementations_of
-from office.tasks import operations
-from office.tasks.doing.tables import keys
+from tests.office.casework.tasks.conftest import shop
+from tests.office.casework.tasks.doing.helpers import POWER, deliver, smtp
 from tests.office.kit.notices.helpers import ADDRESS
-from tests.office.tasks.conftest import shop
-from tests.office.tasks.doing.helpers import POWER, deliver, smtp
 
 __all__ = ["shop", "smtp"]
 UNKNOWN = f"550 5.1.1 <{ADDRESS}>: User unknown"

@@ -34,10 +34,10 @@ from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
 from office.kit.notices.mail_check import check_server, server_failure
 from office.kit.notices.sender import FAULT, Enclosure, send_all, send_mail
 from office.kit.notices.tables import mailbox
-from tests.failures import expects_error
-from tests.office.deadlines.helpers import migrate_again
+from tests.office.council.deadlines.helpers import migrate_again
 from tests.office.hooking import implement
 from tests.office.kit.notices.helpers import ADDRESS, MailServer, smtp
+from tests.support.failures import expects_error
 
 __all__ = ["smtp"]
 

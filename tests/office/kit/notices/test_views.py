@@ -13,7 +13,7 @@ from office.kit.notices.tables import mailbox, notice
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.hub.web.guests import where
 from tests.office.backoffice import BackOffice
-from tests.office.units.helpers import on_sqlite
+from tests.office.council.units.helpers import on_sqlite
 
 NOTICES, SETTINGS = "/office/notices", "/office/notices/settings"
 

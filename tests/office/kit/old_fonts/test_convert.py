@@ -8,8 +8,8 @@ import pytest
 
 from hub import catalogue
 from office.kit.old_fonts import Converted, Passage, Run, to_unicode
-from office.kit.tables.formats import open_file
-from tests.office.session.reading.office_files import real
+from office.kit.tabular.formats import open_file
+from tests.office.sessions.session.reading.office_files import real
 
 VNI = {
     "Nguyeãn Höõu Thaïch": "Nguyễn Hữu Thạch",

@@ -9,10 +9,10 @@ import pytest
 from db.engine import live_engine
 from db.migrate import upgrade
 from office.kit.preview.layouts import MAX_LAYOUTS, LayoutStore
-from office.kit.tables.review import Layout
+from office.kit.tabular.review import Layout
 from tests.nghitruong.cli.typed import asked
-from tests.office.session.importing.lists import LIST
-from tests.servers import Postgres
+from tests.office.sessions.session.importing.lists import LIST
+from tests.support.servers import Postgres
 
 pytestmark = pytest.mark.slow
 

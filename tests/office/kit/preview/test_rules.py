@@ -4,8 +4,8 @@ from msgspec.structs import replace
 
 from office.kit.preview.rules import Labels, apply_form, layouts_to_save, prune_decisions
 from office.kit.preview.view import PAGE, View, return_query
-from office.kit.tables.problems import Problem
-from office.kit.tables.review import (
+from office.kit.tabular.problems import Problem
+from office.kit.tabular.review import (
     SKIP,
     Choice,
     Decisions,

@@ -4,7 +4,7 @@ import pytest
 
 from hub.auth.service import Door
 from tests.hub.auth.hall import CLERK
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 
 def sign_in(page, backoffice, **more: str) -> None:

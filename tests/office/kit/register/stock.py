@@ -5,10 +5,10 @@ from html import unescape
 
 import pytest
 
-from office.guests.forms import GuestForm
-from office.guests.slice import GUESTS
-from office.guests.tables import guests
 from office.kit.lists import derived_values
+from office.sessions.guests.forms import GuestForm
+from office.sessions.guests.slice import GUESTS
+from office.sessions.guests.tables import guests
 
 LIST = GUESTS.path
 NEW, ACTS, IMPORT, EXPORT = (f"{LIST}/{it}" for it in ("new", "acts", "import", "export"))

@@ -11,7 +11,7 @@ import openpyxl
 import pytest
 
 from hub.auth.service import Door
-from office.guests.tables import guests
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import where
 from tests.office.kit.register.files_helpers import MESSY, hand_in

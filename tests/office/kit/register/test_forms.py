@@ -8,9 +8,9 @@ import pytest
 
 from hub.auth.service import Door
 from hub.clock import localtime, machine_time
-from office.guests.forms import GuestForm
-from office.guests.tables import guests
 from office.kit.forms import Form, NumberField
+from office.sessions.guests.forms import GuestForm
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import where
 from tests.office.forms import filled

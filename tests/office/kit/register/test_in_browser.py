@@ -6,17 +6,17 @@ import pytest
 from playwright.sync_api import expect
 
 from hub.auth.service import Door
-from office.guests.slice import SLICE
-from office.guests.tables import guests
 from office.kit.hooks import DEMO_DATA
 from office.kit.registry import implementations_of
+from office.sessions.guests.slice import SLICE
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.in_browser_helpers import SIZES
 from tests.office.in_browser_helpers import LOOKS, look_at
 from tests.office.kit.register.files_helpers import MESSY
 from tests.office.kit.register.in_browser_helpers import page, press, sign_in
 from tests.office.kit.register.stock import IMPORT, LIST, NEW, numbered, on_sqlite, stock
-from tests.pace import PATIENCE_MS
+from tests.support.pace import PATIENCE_MS
 
 __all__ = ["page"]
 

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 
 from hub.auth.service import Door
-from office.guests.slice import SLICE
-from office.guests.tables import guests
 from office.kit.hooks import DEMO_DATA
 from office.kit.jobs.tables import jobs
 from office.kit.registry import implementations_of
+from office.sessions.guests.slice import SLICE
+from office.sessions.guests.tables import guests
 from tests.hub.auth.hall import ADMIN, HA, SON
 from tests.hub.web.guests import forms_of
 from tests.office.kit.register.stock import (

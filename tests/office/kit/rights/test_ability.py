@@ -14,7 +14,13 @@ from hub.auth.service import Door
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.people import Role
-from office.assignments.contacts import with_deputies
+from office.casework.assignments.contacts import with_deputies
+from office.casework.letters.reception import schedule
+from office.casework.letters.reception.tables import days
+from office.casework.tasks.reminders import leave
+from office.casework.tasks.reminders.absence import absence_warning
+from office.casework.tasks.tables import tasks
+from office.council.units import appointments
 from office.kit.changes import change
 from office.kit.council.workspace import DELEGATION_WORK, call_in_workspace
 from office.kit.notices.readers import can_follow_links
@@ -22,19 +28,13 @@ from office.kit.rights.ability import Action, get_obstacle
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.closed_accounts import copy_closed_accounts
 from office.kit.rights.tables import absences, deputy, post, suspension, unit
-from office.letters.reception import schedule
-from office.letters.reception.tables import days
-from office.members import mail
-from office.publishing import editions
-from office.publishing.meetings import offers, public
-from office.tasks.reminders import leave
-from office.tasks.reminders.absence import absence_warning
-from office.tasks.tables import tasks
-from office.units import appointments
+from office.public.publishing import editions
+from office.public.publishing.meetings import offers, public
+from office.sessions.members import mail
 from tests.hub.auth.hall import ADMIN, THE_HUB
-from tests.office.accounts.helpers import CLOSE, HEAD, LAN, MEMBER, PAGE, Office, choices
-from tests.office.roster.lists import FIRST, ROSTER, import_list, submit
-from tests.office.tasks.workshop import Workshop
+from tests.office.casework.tasks.workshop import Workshop
+from tests.office.council.accounts.helpers import CLOSE, HEAD, LAN, MEMBER, PAGE, Office, choices
+from tests.office.council.roster.lists import FIRST, ROSTER, import_list, submit
 
 NGA, TOAI, MIEN = "DB002", "DB003", "DB005"  # Ngà heads a committee, and shares a group with Toại
 WEEK = timedelta(days=7)

@@ -10,7 +10,7 @@ from db.engine import write
 from hub.auth.service import MINUTE, Door
 from hub.clock import machine_time
 from nghitruong.demo.zalo import Zalo, serving
-from office.admin.zalo_views import PATH
+from office.administration.admin.zalo_views import PATH
 from office.kit.connections.tables import connection_status
 from office.kit.jobs import Job
 from office.kit.zalo.consent import agree

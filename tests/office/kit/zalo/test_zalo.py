@@ -13,10 +13,11 @@ from hub.auth import accounts
 from hub.auth.service import DAY, MINUTE, Door
 from hub.catalogue import text
 from hub.clock import localtime, machine_time
-from office.admin.zalo_views import PATH
-from office.feedback import store
-from office.feedback.answer_links import LINKS
-from office.feedback.mail import OUTBOX
+from office.administration.admin.zalo_views import PATH
+from office.casework.feedback import store
+from office.casework.feedback.answer_links import LINKS
+from office.casework.feedback.mail import OUTBOX
+from office.decisions.opinions.mail import LETTERS
 from office.kit.changes import change
 from office.kit.council.profile import Profile
 from office.kit.derived_columns import derived_values
@@ -27,13 +28,12 @@ from office.kit.rights.tables import closed_account, post, suspension, unit
 from office.kit.zalo import client, parameters, tokens
 from office.kit.zalo.outbox import queue_message
 from office.kit.zalo.tables import account, consents, messages
-from office.members.mail import Mailing, reminder_of
-from office.members.rules import Delegate
-from office.opinions.mail import LETTERS
+from office.sessions.members.mail import Mailing, reminder_of
+from office.sessions.members.rules import Delegate
 from tests.hub.auth.hall import ADMIN, CLERK, SON, THE_HUB
-from tests.office.feedback.conftest import street
+from tests.office.casework.feedback.conftest import street
 from tests.office.kit.notices.helpers import ADDRESS, smtp
-from tests.pace import PATIENCE
+from tests.support.pace import PATIENCE
 
 __all__ = ["smtp", "street"]
 slow = pytest.mark.slow

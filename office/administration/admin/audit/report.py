@@ -1,0 +1,113 @@
+"""The filtered log as lines of text, for a council's page and for the province's."""
+
+from collections.abc import Iterator, Mapping
+from itertools import islice
+from urllib.parse import urlencode
+
+from sqlalchemy import Engine
+
+from hub.errors import UserError
+from hub.meeting.sitting.names import fold
+from office.administration.admin.audit.entries import ACTIONS
+from office.administration.admin.audit.queries import LogFilter, find_position, read_log
+from office.administration.admin.audit.tracked import TRACKED, Category
+from office.administration.admin.audit.wording import Line, Wording
+from office.kit.periods import Period
+from office.kit.tabular.cells import tidy
+
+PAGE_SIZE = 100
+FILTERS = ("person", "from", "to", "action", "object")
+ALL_CHANGES = "changes"
+GROUPS = {category.value: (category,) for category in Category} | {
+    ALL_CHANGES: (Category.ACCOUNT, Category.CONFIGURATION)
+}
+HEADINGS = (
+    *("audit.number", "audit.when_zone", "doors.who", "doors.what", "audit.object"),
+    *("audit.changes", "doors.detail", "doors.address", "audit.category", "audit.severity"),
+)
+
+
+class LogReport:
+    """The entries that a page's query asks for. A province's server has no `office` database."""
+
+    def __init__(
+        self, live: Engine, office: Engine | None, language: str, query: Mapping[str, str]
+    ) -> None:
+        self._live = live
+        self._office = office
+        self._wording = Wording(live, office, language)
+        self._before = query.get("before", "")
+        typed = {name: tidy(query.get(name, "")) for name in FILTERS}
+        self._filters = {name: value for name, value in typed.items() if value}
+
+    def page_values(self, path: str) -> dict[str, object]:
+        """Return what the template of the page at `path` shows."""
+        error = None
+        try:
+            lines = list(islice(self._lines(), PAGE_SIZE + 1))
+        except UserError as unreadable_day:
+            lines, error = [], unreadable_day
+        older = ""
+        if len(lines) > PAGE_SIZE:
+            older = f"{path}?{urlencode(self._filters | {'before': lines[PAGE_SIZE - 1].id})}"
+        return {
+            "refusal": error,
+            "lines": lines[:PAGE_SIZE],
+            "filters": self._filters,
+            "people": self._wording.people,
+            "actions": self._action_choices(),
+            "older": older,
+            "export": f"{path}/export?{urlencode(self._filters)}",
+        }
+
+    def rows(self) -> Iterator[list[str]]:
+        """Return the export's rows, or raise `UserError` for a day that can't be read.
+
+        An id begins with `#`, or a spreadsheet would show 7 and 7.0 alike.
+        """
+        return (
+            [
+                *(f"#{line.id}", line.when, line.who, line.what, line.subject),
+                *("\n".join(line.changes), "\n".join(line.details)),
+                *(line.address, line.category, line.severity),
+            ]
+            for line in self._lines()
+        )
+
+    def _lines(self) -> Iterator[Line]:
+        """Return the lines that match the filters, newest first."""
+        filters = self._filters
+        wanted = LogFilter(
+            person=filters.get("person", ""),
+            period=Period.parse(filters),
+            actions=self._actions(filters["action"]) if "action" in filters else None,
+            before=find_position(self._live, self._office, self._before),
+        )
+        lines = map(self._wording.line, read_log(self._live, self._office, wanted))
+        if not (words := fold(filters.get("object", ""))):
+            return lines
+        return (
+            line
+            for line in lines
+            if words in fold(" ".join((line.subject, *line.changes, *line.details)))
+        )
+
+    def _actions(self, choice: str) -> list[str]:
+        """Return the actions that a choice in the filter stands for: one, or a whole category."""
+        if choice not in GROUPS:
+            return [choice]
+        return [
+            action
+            for action, category in ACTIONS.items()
+            if category in GROUPS[choice] and (self._office or action not in TRACKED)
+        ]
+
+    def _action_choices(self) -> dict[str, list[tuple[str, str]]]:
+        """Return the actions and their labels, by category."""
+        return {
+            category: sorted(
+                ((action, self._wording.action(action)) for action in self._actions(category)),
+                key=lambda choice: fold(choice[1]),
+            )
+            for category in Category
+        }

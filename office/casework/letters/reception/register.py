@@ -1,0 +1,166 @@
+"""Joins the lines of the register of visits with what became of their letters.
+
+A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. A line is
+an entry in the official register of visits. It is never edited: a later line corrects it. A line's
+standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is corrected,
+and otherwise "other". A protected visitor is one whose identity is secret.
+"""
+
+from calendar import monthrange
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
+from typing import cast
+
+from sqlalchemy import ColumnElement, Table, and_, case, func, select
+
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.casework.letters.identity import Identities, WriterView
+from office.casework.letters.reception.tables import ReceptionEntry, entries
+from office.casework.letters.reception.visit_forms import KINDS
+from office.casework.letters.rules import Act, State, is_suspended
+from office.casework.letters.tables import letters
+from office.kit.database.records import fetch_all
+from office.kit.lists import ListColumn
+from office.kit.lists.listing import Selection
+from office.kit.tabular.cells import format_value
+from office.papers.registers.books import Book
+
+STANDINGS = {
+    value: f"reception.standing_{value}" for value in ("waiting", "late", "other", "replaced")
+}
+SHAPES: dict[str, str] = {State.ANSWERED: "part", State.EVALUATED: "part"}
+
+
+class EntryWithLetter(ReceptionEntry, frozen=True):
+    """A row of `joined`. The letter's fields are None if the visit led to no letter."""
+
+    code: str | None
+    state: str | None
+    outcome: str | None
+    due: date | None
+    asked: str | None  # the body that has the letter now
+    later: int | None  # the number of the line that corrects this one
+    earlier: int | None  # the number of the line that this one corrects
+    standing: str
+
+
+class Line(EntryWithLetter, frozen=True):
+    """A line as it is shown, with its visitor and the shape and words of its status badge."""
+
+    visitor: WriterView
+    shape: str
+    status: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Register(Book):
+    """The list of the register. Its search also finds unprotected visitors by name or number."""
+
+    identities: Identities
+
+    def where(self, selection: Selection) -> ColumnElement[bool]:
+        """Return the condition of the filters and the search, which also matches visitors."""
+        if not selection.words:
+            return super().where(selection)
+        condition = self.table.c.writer.in_(self.identities.named(selection.words))
+        return super().where(selection) | and_(
+            condition, super().where(replace(selection, words=""))
+        )
+
+
+def joined(today: date) -> Table:
+    """Return the lines, each with its letter and the numbers of the lines before and after it."""
+    later, earlier = entries.alias(), entries.alias()
+    condition = letters.c.state == State.MONITORING
+    standing = case(
+        (later.c.id.is_not(None), "replaced"),
+        (condition & (letters.c.due < today), "late"),
+        (condition, "waiting"),
+        else_="other",
+    )
+    query = select(
+        *(column for column in entries.c if column.name != "kind"),
+        func.coalesce(letters.c.kind, entries.c.kind).label("kind"),
+        *letters.c["code", "state", "outcome", "due"],
+        letters.c.body.label("asked"),
+        later.c.number.label("later"),
+        earlier.c.number.label("earlier"),
+        standing.label("standing"),
+    )
+    tables = entries.outerjoin(letters, letters.c.id == entries.c.letter)
+    tables = tables.outerjoin(later, later.c.corrects == entries.c.id)
+    tables = tables.outerjoin(earlier, earlier.c.id == entries.c.corrects)
+    return cast("Table", query.select_from(tables).subquery())
+
+
+def listing(request: PageRequest, path: str, year: int) -> Register:
+    """Return the register's list with its filters and tabs for a year."""
+    today = localtime(request.now).date()
+    table, month = joined(today), today.month if year == today.year else 12
+    last = monthrange(year, month)[1]
+    return Register(
+        path=path,
+        table=table,
+        columns=(ListColumn("number", "reception.number"),),
+        filters=(
+            ListColumn("day", "reception.day"),
+            ListColumn("kind", "reception.kind", KINDS),
+            ListColumn("standing", "reception.result", STANDINGS),
+        ),
+        views={
+            f"dates.month_{month}": f"day.0=1/{month}/{year}&day.1={last}/{month}/{year}",
+            "letters.state_monitoring": "standing.0=late&standing.1=waiting",
+            "reception.standing_late": "standing.0=late",
+        },
+        order=(table.c.number.desc(),),
+        identities=Identities(request.db, request.site.auth.settings),
+    )
+
+
+def lines_of(request: PageRequest, stored: Iterable[EntryWithLetter]) -> list[Line]:
+    """Mask protected visitors in the entries, and add each one's visitor and status badge."""
+    identities = Identities(request.db, request.site.auth.settings)
+    masked = identities.masked(stored)
+    visitors = identities.shown(entry.writer for entry in masked)
+    today = localtime(request.now).date()
+    lines = []
+    for entry in masked:
+        shape, status = _status_badge(entry, request.user.language, today)
+        visitor = visitors[entry.writer]
+        lines.append(Line(**entry.as_dict(), visitor=visitor, shape=shape, status=status))
+    return lines
+
+
+def lines_of_visit(request: PageRequest, visit: int) -> list[Line]:
+    table = joined(localtime(request.now).date())
+    query = select(table).where(table.c.visit == visit).order_by(table.c.id)
+    return lines_of(request, fetch_all(request.db, EntryWithLetter, query))
+
+
+def _status_badge(line: EntryWithLetter, language: str, today: date) -> tuple[str, str]:
+    """Return the shape and the words that say where a line's matter stands."""
+    t = partial(text, language)
+    if line.later:
+        return "back", t("reception.replaced_by", number=line.later)
+    if not line.letter:
+        return "done", t("reception.result_guided")
+    if line.standing == "late":
+        assert line.due is not None  # `joined` has compared it
+        return "late", t("reception.late_by", count=(today - line.due).days)
+    if is_suspended(line):
+        return "wait", t("letters.act_suspend")
+    if line.standing == "waiting":
+        return "wait", t("reception.answer_by", day=format_value(line.due))
+    if line.state == State.CLOSED and line.outcome in (Act.GUIDE, Act.RETURN, Act.FILE):
+        shape = "done" if line.outcome == Act.GUIDE else "stop"
+        return shape, t(f"letters.outcome_{line.outcome}")
+    if line.state == State.RECEIVED:
+        assert line.due is not None  # a received letter always has a deadline
+        return "late" if line.due < today else "doing", t(
+            "reception.handle_by", day=format_value(line.due)
+        )
+    return SHAPES.get(line.state or "", "done"), t(f"letters.state_{line.state}")

@@ -1,0 +1,119 @@
+"""The one way to add, change and read a petition.
+
+A body is an agency that answers petitions. A petition is counted unless it was merged, split or
+moved to the register of letters. An archived petition was imported long after it was sent, and
+nobody is chased for it. A workspace holds the work of either the council or the National Assembly
+delegation.
+"""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Connection, func, select
+
+from hub.web.requests import PageRequest
+from office.casework.petitions.permissions import ANSWER
+from office.casework.petitions.rules import (
+    HAS_ANSWER,
+    UNCOUNTED,
+    WITH_BODY,
+    Source,
+    State,
+    check_step,
+    code_of,
+    days_late,
+)
+from office.casework.petitions.tables import Petition, petitions
+from office.kit.changes import Change
+from office.kit.council.cached_sql import cached_sql
+from office.kit.council.workspace_sql import in_workspace
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
+from office.kit.derived_columns import derived_values, empty_text_values
+from office.kit.formats import parse_id
+from office.kit.numbering import take_number
+from office.kit.rights import Actor, Policy, actor_of, permitted, require
+from office.papers.outgoing.tables import OutgoingPaper, outgoing
+
+PATH = "/office/petitions"
+OWN = in_workspace(petitions)
+COUNTED = petitions.c.state.not_in(UNCOUNTED) & OWN
+LIVE = petitions.c.source != Source.ARCHIVE  # what today's lists, counters and reminders may name
+OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
+
+
+def add(tx: Change, *, text: str, received: date, source: str, **more: Any) -> int:
+    """Insert a petition under the next number and return its id. `more` are further columns."""
+    number = take_number(tx.connection, petitions.c.number)
+    required = {"text": text, "received": received, "source": source}
+    row = empty_text_values(petitions) | {
+        "owner": tx.by.actor,
+        "state": State.RECEIVED,
+        **required,
+        **more,
+    }
+    row |= {"number": number, "code": code_of(number)}
+    return int(tx.insert(petitions, **row | derived_values(petitions, row)))
+
+
+def load_petition(connection: Connection, petition: int) -> Petition:
+    """Return a petition, or raise NotFound. The caller checks the user's rights."""
+    return get_or_404(connection, Petition, petition)
+
+
+def amend(tx: Change, petition: int, /, **values: Any) -> None:
+    """Update a petition's columns, and the columns derived from them."""
+    row = load_petition(tx.connection, petition)
+    tx.update(petitions, petition, **values, **derived_values(petitions, row.as_dict() | values))
+
+
+def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
+    """Move a petition to another state, or raise UserError if that step is not allowed now.
+
+    An archived petition becomes an ordinary imported one.
+    """
+    row = load_petition(tx.connection, petition)
+    check_step(row.state, state)
+    if row.source == Source.ARCHIVE:
+        values["source"] = Source.FILE
+    amend(tx, petition, state=state, **values)
+
+
+def sent_to(actor: Actor) -> ColumnElement[bool]:
+    """Match the petitions that the actor's body has been sent."""
+    return permitted(actor, ANSWER, petitions) & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
+
+
+@cached_sql
+def overdue(today: date) -> ColumnElement[bool]:
+    """Match the petitions whose answer is overdue. Archived ones never are."""
+    return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE
+
+
+def late_by(petition: Petition, today: date) -> int:
+    """Return by how many days the answer is overdue. It agrees with `overdue`."""
+    owed_by = None if petition.source == Source.ARCHIVE else petition.due_again or petition.due
+    return days_late(petition.state, owed_by, today)
+
+
+def get_petition(connection: Connection, request: PageRequest, action: Policy) -> Petition:
+    """Return the petition that the URL names, or raise NotFound if the user lacks the right."""
+    row = load_petition(connection, parse_id(request.path["id"]))
+    require(actor_of(request), action, row)
+    return row
+
+
+def read_head(connection: Connection, petition: int) -> Petition:
+    """Return the petition that this one was merged into, or else the petition itself."""
+    row = load_petition(connection, petition)
+    return load_petition(connection, row.merged_into) if row.merged_into else row
+
+
+def list_petitions(connection: Connection, *conditions: ColumnElement[bool]) -> list[Petition]:
+    """Return the petitions of any workspace that meet the conditions, in the order of entry."""
+    query = select(petitions).where(*conditions).order_by(petitions.c.id)
+    return fetch_all(connection, Petition, query)
+
+
+def find_transfer_paper(connection: Connection, petition: Petition) -> OutgoingPaper | None:
+    """Return the letter with which a petition was sent to its body, if there is one."""
+    return fetch_first(connection, OutgoingPaper, select(outgoing).filter_by(id=petition.transfer))

@@ -1,0 +1,169 @@
+"""The one screen on which the words of any source become tasks.
+
+That screen is the sheet. It shows a source's text beside the tasks proposed from it, each called a
+line. A subject is the key of the source that a task comes from, such as `petition:12`. The lead is
+the body that will answer for a task.
+"""
+
+from sqlalchemy import Connection, select
+from starlette.responses import Response
+
+from hub.auth import accounts
+from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.casework.assignments.contacts import NamedLead, is_reachable, people_of_lead
+from office.casework.tasks.doing.reach import locked_out
+from office.casework.tasks.giving import instructions, line_form, operations
+from office.casework.tasks.giving.queries import address_of, open_drafts_of
+from office.casework.tasks.giving.sheet import Sheet, State
+from office.casework.tasks.giving.sources import passages_of
+from office.casework.tasks.giving.tables import drafts
+from office.casework.tasks.reminders.absence import absence_warning
+from office.casework.tasks.tables import tasks
+from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change
+from office.kit.rendering import render
+from office.kit.rights import actor_of
+
+
+def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the sheet of the subject in the query, or without one the form of an instruction."""
+    if not (subject := request.query.get("subject", "")):
+        return instructions.page(request)
+    sheet = _sheet(request.db, request)
+    if sheet is None:
+        held = len(_held_line_ids(request.db, request))
+        return render(request, "giving/gone.html", 400, count=held, address=address_of(subject))
+    values = _editor(request, sheet) | _warnings(request, sheet)
+    values |= {
+        "done": get_action_summary(request.db, request, tasks),
+        "address": address_of(subject),
+    }
+    values |= {"sheet": sheet, "subject": subject, "today": request.today, "refusal": refusal}
+    return render(request, "giving/sheet.html", **values)
+
+
+def act(request: PageRequest) -> Response:
+    """Handle a form of the sheet."""
+    if not (subject := request.query.get("subject", "")):
+        return instructions.page(request)
+    try:
+        key = run_idempotent(request, lambda tx: _apply_form(tx, request))
+    except UserError as error:
+        return index(request, error)
+    if key is None:
+        return index(request)
+    if request.form["act"] == "discard":
+        return request.redirect("/office")
+    return request.redirect(
+        address_of(subject) + (f"#line-{key}" if key else f"&done={submission_key(request)}")
+    )
+
+
+def undo(request: PageRequest) -> Response:
+    """Take back the user's last action on a sheet."""
+
+    def work(tx: Change) -> bool:
+        for change in undoable_changes(
+            tx.connection, request.form.get("undo", ""), request.session.person
+        ):
+            operations.undo(tx, change)
+        return True
+
+    run_idempotent(request, work)
+    return request.redirect(address_of(request.form.get("query", "")))
+
+
+def _apply_form(tx: Change, request: PageRequest) -> str | None:
+    """Do what the form's `act` asks: discard the saved lines, give the ready ones, or change one.
+
+    Return the changed line's key, "" after an action on all lines, or None if the form is not valid
+    or the source is gone.
+    """
+    sheet, action = _sheet(tx.connection, request), request.form.get("act")
+    if action == "discard":
+        for row in _held_line_ids(tx.connection, request):
+            tx.update(drafts, row, state=State.LEFT_OUT)
+        return ""
+    if sheet is None:
+        return None
+    if action == "give":
+        if not sheet.ready or request.form.get("seen") != sheet.mark:
+            raise UserError("giving.changed_meanwhile")
+        operations.give_ready(tx, sheet)
+        return ""
+    return _change_line(tx, request, sheet)
+
+
+def _change_line(tx: Change, request: PageRequest, sheet: Sheet) -> str | None:
+    """Save a line, choose its lead or leave it out. Return its key, or None if it is not valid."""
+    line, action = line_form.line_of(sheet, request.query.get("line", "")), request.form.get("act")
+    if line and action == "save":
+        return line_form.save(tx, request, sheet, line)
+    if line is None or line.key == line_form.NEW or action not in ("choose", "leave"):
+        raise UserError("giving.changed_meanwhile")
+    if action == "choose":
+        return line_form.choose_lead(tx, sheet, line, request.form.get("lead", ""))
+    operations.save_line(tx, line, State.LEFT_OUT)
+    return line.key
+
+
+def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
+    """Build the sheet of the subject in the query, or return None if it has no usable text."""
+    passages = passages_of(connection, request.query["subject"], actor_of(request))
+    return Sheet(connection, passages, request.today) if passages else None
+
+
+def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
+    """Return the ids of the user's saved lines for this subject that are not yet given."""
+    subject = request.query["subject"]
+    query = select(drafts.c.id).where(
+        open_drafts_of(request.session.person), drafts.c.subject == subject
+    )
+    return list(connection.scalars(query)) if subject.isprintable() else []
+
+
+def _editor(request: PageRequest, sheet: Sheet) -> dict[str, object]:
+    """Return the page's values for the current line: the edited one, or the first held back."""
+    edited = line_form.line_of(sheet, request.query.get("line", ""))
+    form = line_form.form_of(request.db, request, sheet, edited) if edited else None
+    if form and request.form.get("act") == "save":
+        form.accepted()
+    current = edited or next(iter(sheet.held), None)
+    likely = []
+    if current and not current.draft.lead:
+        likely = sheet.proposer.bodies.likely(current.quote, current.passage.place)
+    return {"edited": edited, "form": form, "current": current, "likely": likely}
+
+
+def _warnings(request: PageRequest, sheet: Sheet) -> dict[str, object]:
+    """Return the page's values that say which leads are away, unreachable or cannot sign in."""
+    directory, language = sheet.proposer.bodies.directory, request.user.language
+    units = {line.draft.lead: directory.body(line.draft.lead)["unit"] for line in sheet.open}
+    wanted = {(line.draft.lead, line.draft.person, line.draft.due) for line in sheet.ready}
+    absences = {
+        (lead, person, due): absence_warning(request.db, language, units[lead], person, due)
+        for lead, person, due in wanted
+        if due
+    }
+    named = any(line.draft.person for line in sheet.open)
+    names = accounts.names(request.site.auth) if named else {}
+    unreachable = {
+        (lead, person)
+        for lead, person, _ in wanted
+        if not is_reachable(request.db, lead, NamedLead(units[lead], person), request.now)
+    }
+    recipients = {
+        (lead, person): people_of_lead(request.db, NamedLead(units[lead], person), request.now)
+        for lead, person, _ in wanted
+    }
+    shut_out = {
+        key for key, people in recipients.items() if locked_out(request.db, request.site, people)
+    }
+    return {
+        "units": units,
+        "unreachable": unreachable,
+        "locked_out": shut_out,
+        "absences": absences,
+        "names": names,
+    }

@@ -1,0 +1,91 @@
+"""The form in which a clerk writes an opinion form.
+
+An opinion form is a question that the office sends to all delegates. `most` is how many options one
+person may choose, and `proposed` how many of the most chosen the result proposes.
+"""
+
+import re
+from datetime import date, datetime
+from typing import Any
+
+from hub.clock import localtime
+from hub.errors import UserError
+from hub.meeting.base import SECOND
+from hub.meeting.rules.day_count import HALL_ZONE
+from office.decisions.opinions.rules import Inquiry
+from office.kit.formats import to_iso_datetime
+from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+
+MOST_OPTIONS = 30
+
+
+class OptionsField(LongTextField):
+    """A list of options, one on each line. The dashes of a pasted list are dropped."""
+
+    empty = ()
+
+    def parse(self, raw_value: str) -> tuple[str, ...]:
+        """Return the distinct options, or refuse fewer than two or too many."""
+        lines = (re.sub(r"^[-–•*+] ", "", line) for line in raw_value.splitlines())
+        options = tuple(dict.fromkeys(filter(None, lines)))
+        if not 2 <= len(options) <= MOST_OPTIONS:
+            raise Invalid(self, "opinions.options_count", most=MOST_OPTIONS)
+        return options
+
+    def format(self, value: Any) -> str:
+        """Return the options as the field shows them, one on each line."""
+        return "\n".join(value or ())
+
+
+class HourField(Field):
+    """A time of day, which is stored as `HH:MM`."""
+
+    def parse(self, raw_value: str) -> str:
+        try:
+            return to_iso_datetime("2000-01-01", raw_value)[-5:]
+        except UserError as error:
+            raise Invalid(self, error.reason, typed=raw_value[:40]) from None
+
+
+class InquiryForm(Form):
+    question = TextField("opinions.question", required=True, width=6, longest=300)
+    about = LongTextField("opinions.about")
+    options = OptionsField("opinions.options")
+    most = NumberField("opinions.most", default=1)
+    proposed = NumberField("opinions.proposed")
+    day = DateField("opinions.day", required=True)
+    hour = HourField("opinions.hour", default="17:00")
+
+    def validate_most(self, field: Field) -> None:
+        """Refuse a limit below one or above the number of options."""
+        if not 1 <= field.data <= max(len(self.options.data), 1) and not self.options.errors:
+            raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
+
+    def validate_proposed(self, field: Field) -> None:
+        """Refuse to propose more options than there are."""
+        if field.data > len(self.options.data) and not self.options.errors:
+            raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
+
+    def row(self) -> dict[str, object]:
+        """Return the column values of `forms` for what was typed."""
+        typed = dict(self.data)
+        deadline = deadline_of(typed.pop("day"), typed.pop("hour"))
+        numbers = {"deadline": deadline, "proposed": typed["proposed"] or 0}
+        return typed | numbers | {"options": list(typed["options"])}
+
+
+def deadline_of(day: date, hour: str) -> int:
+    """Return a day and an hour in the hall's time zone as microseconds since the epoch."""
+    then = datetime.fromisoformat(f"{day}T{hour}")
+    return int(then.replace(tzinfo=HALL_ZONE).timestamp()) * SECOND
+
+
+def as_typed(inquiry: Inquiry) -> dict[str, object]:
+    """Return the values that fill `InquiryForm` for a stored form."""
+    then = localtime(inquiry.deadline)
+    plain = {name: getattr(inquiry, name) for name in ("question", "about", "options", "most")}
+    return plain | {
+        "proposed": inquiry.proposed or None,
+        "day": then.date(),
+        "hour": f"{then:%H:%M}",
+    }

@@ -1,0 +1,65 @@
+"""The lines about verifiable votes: each box, broken sealings, and what became of the keys.
+
+A verifiable vote is a secret one with an encrypted ballot box. Sealing is the step in which the
+members who hold the box's keys make them. A line is one paragraph of the minutes, with a lasting
+key and the journal events that it rests on. A text block is a standard sentence of the minutes,
+which the office may reword.
+"""
+
+from collections.abc import Iterator
+from itertools import groupby
+
+from msgspec.structs import replace
+
+from hub.record.shapes import ActRecord
+from hub.record.vote_shapes import VoteRecord
+from office.decisions.record.account import Account
+from office.decisions.record.drafting.lines import DraftLine, Wording
+from office.sessions.session.paper.verifiable import facts
+
+WORDS = {
+    "SealingBegun": "boxed.begun",
+    "SealingRejected": "boxed.broken",
+    "KeysDischarged": "boxed.discharged",
+    "KeyWiped": "boxed.wiped",
+}
+
+
+def box_lines(
+    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
+) -> Iterator[DraftLine]:
+    """Yield the line that describes a verifiable vote's ballot box.
+
+    It uses no text blocks, so that an office cannot reword the notice or an objection away.
+    """
+    if vote.box is None:
+        return
+    sentences = [wording.word("words.unreviewed")]
+    if not (vote.sheet and vote.sheet.issued):  # a counted sheet has a line that says so
+        sentences.append(wording.word("boxed.papers", issued=vote.box.issued, returned=vote.given))
+    sentences += [
+        f"{what}: {value}." for what, value in facts(vote.box, account.name_of, wording.language)
+    ]
+    yield replace(line, key=f"box:{vote.id}", text=" ".join(sentences))
+
+
+def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
+    """Yield the lines about sealing the box. Members who wipe their keys in a row share one."""
+    for (event, _), run in groupby(account.export.sealings, _group_key):
+        acts = list(run)
+        names = (who for action in acts for who in action.detail.get("members", [action.by]))
+        fault = acts[0].detail.get("fault")
+        text = wording.word(
+            WORDS[event],
+            hour=wording.hour(acts[-1].at),
+            names=", ".join(map(account.name_of, names)),
+            fault=fault and wording.word(f"words.sealing_fault.{fault}"),
+        )
+        events = tuple(action.number for action in acts)
+        item = account.by_number[events[0]].item
+        yield DraftLine(key=f"sealing:{events[0]}", text=text, events=events, item=item)
+
+
+def _group_key(action: ActRecord) -> tuple[str, int]:
+    """Return a key that is equal only for wipings of keys, which share a line."""
+    return action.event, 0 if action.event == "KeyWiped" else action.number

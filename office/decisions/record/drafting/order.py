@@ -1,0 +1,114 @@
+"""Orders a sitting's lines as things happened, keeping together what belongs to one item.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+A line is placed by the first of those events.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from office.decisions.record.account import Account, Happening
+
+if TYPE_CHECKING:
+    from office.decisions.record.drafting.lines import DraftLine
+
+Position = tuple[int, int, int]  # where its section begins, where its span does, and its own event
+
+
+@dataclass
+class Span:
+    """A time during which an item was under way. Its start or its end may not be on record."""
+
+    first: Happening
+    last: Happening
+    start: int
+    rooms: set[str]  # where it has not ended
+
+    def covers(self, number: int) -> bool:
+        """Return whether the item was under way at the event with this number."""
+        return self.start <= number and (bool(self.rooms) or number <= self.last.number)
+
+
+def sections(
+    account: Account, sitting: str, lines: Sequence[DraftLine]
+) -> list[tuple[str, list[Span | DraftLine]]]:
+    """Return the items in their order, each with its spans and lines. An item may come again."""
+    lines = sorted(lines, key=lambda line: line.events[0])
+    spans = _spans(account, sitting, lines)
+    # A decision on an item that is not under way interrupts the one that is.
+    cuts = {
+        line.events[0]
+        for line in lines
+        if line.is_decision and not any(entry.covers(line.events[0]) for entry in spans[line.item])
+    }
+    placed: list[tuple[Position, str, Span | DraftLine]] = [
+        ((entry.start, entry.start, 0), item, entry)
+        for item, item_spans in spans.items()
+        for entry in item_spans
+    ]
+    anchors: dict[str, int] = {}
+    for line in lines:
+        number = line.events[0]
+        if number in cuts or not line.item:
+            anchors[line.item] = number
+            position = number, 0, number
+        elif item_spans := spans[line.item]:
+            span = _nearest(item_spans, number)
+            passed = (cut for cut in cuts if cut < number and span.covers(cut))
+            position = max(passed, default=span.start), span.start, number
+        else:
+            position = anchors.setdefault(line.item, number), 0, number
+        placed.append((position, line.item, line))
+    placed.sort(key=lambda entry: entry[0])
+    return [
+        (item, [entry[2] for entry in run]) for item, run in groupby(placed, lambda entry: entry[1])
+    ]
+
+
+def _nearest(spans: list[Span], number: int) -> Span:
+    """Return the span that covers an event, or else the next span, or else the last.
+
+    So what is handed in ahead, such as an amendment, stands where its item is taken up.
+    """
+    during = [span for span in spans if span.covers(number)]
+    return (
+        during[-1] if during else next((span for span in spans if number < span.start), spans[-1])
+    )
+
+
+def _spans(account: Account, sitting: str, lines: Sequence[DraftLine]) -> dict[str, list[Span]]:
+    """Return the times during which each item was under way in a sitting.
+
+    Groups that discuss an item side by side share one span.
+    """
+    spans: dict[str, list[Span]] = defaultdict(list)
+    for happening in account.happenings:
+        if (
+            happening.sitting != sitting
+            or happening.item not in account.items
+            or happening.number in account.undone
+        ):
+            continue
+        item_spans = spans[happening.item]
+        rooms = item_spans[-1].rooms if item_spans else set()
+        if happening.name == "ItemStarted" and rooms - {happening.room}:
+            rooms.add(happening.room)
+        elif happening.name == "ItemStarted":
+            item_spans.append(Span(happening, happening, happening.number, {happening.room}))
+        elif happening.name == "ItemFinished" and rooms:
+            rooms.discard(happening.room)
+            item_spans[-1].last = happening
+        elif happening.name == "ItemFinished":  # it began behind closed doors
+            after = item_spans[-1].last.number if item_spans else 0
+            line_events = (
+                line.events[0]
+                for line in lines
+                if line.item == happening.item and line.events[0] > after
+            )
+            item_spans.append(
+                Span(happening, happening, min((happening.number, *line_events)), set())
+            )
+    return spans

@@ -1,0 +1,85 @@
+"""The enacting clause and the day of effect: what a draft leaves blank until the vote.
+
+The enacting clause is the closing sentence that says which council adopted the resolution, and
+when. A piece is one paragraph, table or picture of the text, with a lasting key.
+"""
+
+import re
+from collections.abc import Sequence
+from datetime import date
+
+from hub.catalogue import text
+from hub.record.shapes import SessionRecord
+from office.decisions.record.resolutions.text.effective_dates import main_date
+from office.decisions.record.resolutions.text.pieces import ENACTED, Piece, tidy
+from office.text.official.document import Official, Paragraph, Style
+from office.text.official.texts import dated, issuer, session_ordinal
+
+CLAUSE = "enacted"  # the key of the clause where the draft has none
+_GAP = r"[\d….\s_]*"
+_DAY = rf"ngày(?:{_GAP}tháng{_GAP}năm|{_GAP}/{_GAP}/)(?:\s*(?:\d+|…+|\.{{3,}}|_+))*"
+_PASSED = re.compile(rf"{ENACTED.pattern}(?:,? (?:vào )?(?:{_DAY}|ngày \d+[.-]\d+[.-]\d+))?")
+_ANY_DAY = re.compile(rf"{_DAY}|ngày ?(?:…+|\.{{3,}}|_+)(?=\.?$|[,;]| và)")
+_BLANK = re.compile(r"\b(?:số|ngày|tháng|năm):? ?(?:…|\.{3}|__)|\bsố /|ngày tháng (?:\d|năm(?! s))")
+_END = re.compile(r"\s*\.?\s*/\s*\.$")
+
+
+def blanks_in(pieces: Sequence[Piece]) -> list[str]:
+    """Return the keys of the paragraphs that still wait for a number or a date."""
+    return [p.key for p in pieces if isinstance(p.block, Paragraph) and _BLANK.search(p.text)]
+
+
+def add_enacting_text(
+    pieces: Sequence[Piece],
+    session: SessionRecord,
+    adopted: date,
+    effective: date,
+    *,
+    heading: bool = True,
+) -> list[Piece]:
+    """Return the text with the council's name, the enacting clause and the day of effect."""
+    passed = text("vi", "resolutions.clause", by=" ".join(_council(session)), day=dated(adopted))
+    body = [_filled(piece, passed, effective) for piece in pieces if not piece.annex]
+    if not any(passed in piece.text for piece in body):
+        body.append(Piece(CLAUSE, Paragraph(f"{passed}.")))
+    if not main_date(body, adopted):
+        effect = text("vi", "resolutions.clause_effect", clause=passed, day=dated(effective))
+        body = [p.saying(p.text.replace(passed, effect)) if passed in p.text else p for p in body]
+    if isinstance(body[-1].block, Paragraph):
+        body[-1] = body[-1].saying(f"{body[-1].text.rstrip('.')}./.")
+    council, when = _council(session)
+    heads = (" ".join(issuer(council)), when.upper()) if heading else ()
+    above = [
+        Piece(f"by{at}", Paragraph(head, Style.CENTRED)) for at, head in enumerate(heads) if head
+    ]
+    return [*above, *body, *(piece for piece in pieces if piece.annex)]
+
+
+def has_heading(official: Official, session: SessionRecord) -> bool:
+    """Return whether a finished paper names the council above its text."""
+    council, _ = _council(session)
+    return official.blocks[:1] == (Paragraph(" ".join(issuer(council)), Style.CENTRED),)
+
+
+def _filled(piece: Piece, passed: str, effective: date) -> Piece:
+    """Return a paragraph with its enacting clause and any blank day of effect filled in."""
+    if not isinstance(piece.block, Paragraph):
+        return piece
+    words = _PASSED.sub(lambda _: passed, _END.sub(".", piece.text), count=1)
+    effect = main_date([piece.saying(words)], effective)
+    blank = _ANY_DAY.match(words, effect.offset) if effect else None
+    if blank and not re.search(r"\d\D+\d+\D+(?:\d{4}|\d\d$)", blank[0]):
+        words = words[: blank.start()] + dated(effective) + words[blank.end() :]
+    return piece if words == piece.text else piece.saying(words)
+
+
+def _council(session: SessionRecord) -> tuple[str, str]:
+    """Return the council's name, and its term and session, as in `khóa XIX, kỳ họp thứ 3`."""
+    numbered = re.search(r"\bkh(?:óa|oá) ([IVXL]+|\d+)\b", f"{session.term} {session.name}", re.I)
+    term = numbered[1] if numbered else "".join(re.findall(r"^[IVXL]+\b", session.term))
+    council = session.council.replace("HĐND", text("vi", "resolutions.council"))
+    term = term and text("vi", "resolutions.term", term=term)
+    which = session.number and text(
+        "vi", "resolutions.session", number=session_ordinal(session.number)
+    )
+    return tidy(council), ", ".join(filter(None, (term, which or session.name)))

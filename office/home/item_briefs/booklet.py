@@ -1,0 +1,63 @@
+"""Lays out the briefs of a whole meeting for printing.
+
+A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
+records. A line is one quotation or record. Its lead is the headings above it, and its aside is the
+drafter's answer or the record's state.
+"""
+
+from collections.abc import Iterator, Mapping
+from functools import partial
+
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.home.item_briefs.shapes import Brief, Line
+from office.kit.search.sources import joined
+from office.papers.registers.books import paper_mark
+from office.text.official.document import Paragraph, Printout, Style
+
+
+def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Printout:
+    """Lay out the briefs under their items' headings."""
+    language = request.user.language
+    t = partial(text, language)
+    blocks = [Paragraph(t("item_briefs.about"), Style.BASIS)]
+    for heading, brief in briefs.items():
+        blocks.append(Paragraph(heading, Style.HEADING))
+        for part in brief.parts:
+            blocks.append(
+                Paragraph(joined(part.title, part.source, *part.notes), bold=(part.title,))
+            )
+            for line in part.lines:
+                blocks += _paragraphs(language, line)
+    return Printout(
+        kind=t("item_briefs.booklet_kind"),
+        title=name,
+        council=request.site.council(),
+        dateline=t("item_briefs.as_of", time=f"{localtime(request.now):%H:%M %d/%m/%Y}"),
+        blocks=tuple(blocks),
+        mark=paper_mark(request),
+        made_at=request.now,
+        language=language,
+    )
+
+
+def _paragraphs(language: str, line: Line) -> Iterator[Paragraph]:
+    """Yield the printed paragraphs of one line: its lead, its text with the source, and
+    its aside.
+    """
+    t = partial(text, language)
+    # A copy keeps no colours, so changed words are named.
+    words = "".join(
+        t(f"item_briefs.printed_{mark}", words=piece) if mark in ("removed", "added") else piece
+        for piece, mark in line.pieces
+    )
+    source = joined(line.where, t("item_briefs.scanned") if line.scanned else "")
+    quotation = f"“{words}”" if line.quoted else words
+    if line.label or line.lead:
+        yield Paragraph(joined(line.label, " / ".join(line.lead)), Style.BASIS)
+    strong = tuple(piece for piece, mark in line.pieces if mark == "strong")
+    for row in (f"- {quotation} ({source})" if source else f"- {quotation}").splitlines():
+        yield Paragraph(row, bold=tuple(piece for piece in strong if piece in row))
+    if line.aside:
+        yield Paragraph(joined(line.aside_label, " ".join(line.aside.split())), Style.BASIS)

@@ -1,8 +1,0 @@
-"""Who may read the library, and who may add to it and correct it."""
-
-from hub.auth.posts import INSIDE
-from office.kit.rights import Policy
-from office.kit.rights.groups import LEADERS, OFFICE
-from office.record.life.queries import KEEP as KEEP
-
-READ = Policy(all=OFFICE | LEADERS | INSIDE)

@@ -1,0 +1,136 @@
+"""Changes a body's paper by a Word file, and settles where it then differs from the record.
+
+A body is a group that holds meetings, such as the Standing Committee or a committee. The record is
+its meeting's journal, from which the paper is worded line by line. To settle a difference is to
+keep it, restore the record's words, or request that the record change.
+"""
+
+import dataclasses
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from hub.errors import UserError
+from hub.meeting.state.host_state import NoteKind
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
+from office.oversight.proceedings.corrections import PREFIX
+from office.oversight.proceedings.drafts import MeetingPaperDraft, save_line
+from office.oversight.proceedings.review import paragraphs_of, require_consistent_terms
+from office.oversight.proceedings.wording import Line
+from office.papers.paperwork.answers import NEW_TASK, Answers, FieldKey
+from office.papers.paperwork.review import Review
+from office.papers.paperwork.store import store_text
+from office.papers.paperwork.word import ChosenChanges, WordTarget
+from office.papers.paperwork.word_body import encode_body, follow_record
+from office.text.official.document import Block, Official, ReturnedBody
+from office.text.official.marks import plain_text
+
+Loader = Callable[[Connection], MeetingPaperDraft]
+
+
+class MeetingWordTarget(WordTarget):
+    """Lets an uploaded Word file change a meeting's paper."""
+
+    def __init__(self, draft: MeetingPaperDraft, load: Loader, now: int) -> None:
+        self.draft, self.path, self._load, self._now = draft, draft.path, load, now
+
+    def load(self, connection: Connection) -> Official:
+        """Reload the draft and return it as a paper, or refuse if it was submitted."""
+        self.draft = _require_unlocked(self._load(connection))
+        return self.draft.official({}, self.draft.recipients, self._now)
+
+    def questioned(self, taken: ChosenChanges) -> Iterator[str]:
+        """Yield the recorded and written lines that would need an answer after these changes."""
+        changed = dataclasses.replace(self.draft, upload=ReturnedBody(taken.blocks, []))
+        for difference in changed.review.questions:
+            yield from filter(None, (difference.recorded, difference.written))
+
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
+        """Store the changed body, with any new title and recipients."""
+        if taken.title:
+            save_line(tx, self.draft, "title", taken.title)
+        values = {"recipients": taken.recipients} if taken.recipients else {}
+        upload = encode_body(taken.blocks, self.draft.proposed)
+        store_text(tx.connection, self.draft.subject, upload=upload, **values)
+
+
+def _require_unlocked(draft: MeetingPaperDraft) -> MeetingPaperDraft:
+    """Return the draft, or raise `UserError` if it was submitted."""
+    if draft.locked:
+        raise UserError("proceedings.locked")
+    return draft
+
+
+def settle(tx: Change, request: PageRequest, load: Loader) -> None:
+    """Store a form's answers on the paper's differences from the record.
+
+    Where an answer asks for it, the paper gets the record's words back.
+    """
+    before = _require_unlocked(load(tx.connection))
+    restored, answers = before.review.read_settlement(request)
+    answers = _with_places(answers, before.review, before.lines)
+    comparison = before.review.comparison
+    store_text(tx.connection, before.subject, answers=answers.encode())
+    after = load(tx.connection)
+    asked = {FieldKey.parse(key).task for key in answers.requests}
+    for note in (note for note in after.duties if note.id in asked):
+        require_consistent_terms(note, after.known_bodies)
+    if comparison.restores_title(restored):
+        save_line(tx, before, "title", None)
+    if before.upload:
+        body = follow_record(comparison.restored_body(restored), before.proposed, after.proposed)
+        store_text(tx.connection, before.subject, upload=encode_body(body, after.proposed))
+    else:
+        _restore_lines(tx, before, restored)
+    if before.typed_recipients:
+        names = comparison.restored_recipients(restored, after.proposed_recipients)
+        store_text(tx.connection, before.subject, recipients="\n".join(names))
+
+
+def _restore_lines(tx: Change, draft: MeetingPaperDraft, ids: Collection[str]) -> None:
+    """Put the record's paragraphs back into the lines that were edited on the page."""
+    differences = [
+        found for found in draft.review.differences if found.id in ids and found.part == "body"
+    ]
+    for line in (line for line in draft.lines[1:] if line.key in draft.edits):
+        paragraphs = [plain_text(block) for block in paragraphs_of(line)]
+        original = [plain_text(block) for block in paragraphs_of(draft.originals[line.key])]
+        restored = paragraphs
+        for difference in differences:
+            recorded, written = difference.recorded.splitlines(), difference.written.splitlines()
+            from_record = [words for words in recorded if words in original]
+            places = [at for at, words in enumerate(restored) if words in written]
+            others = [words for words in restored if words not in written]
+            at = places[0] if places else 0
+            restored = [*others[:at], *from_record, *others[at:]]
+        if restored != paragraphs:
+            save_line(tx, draft, line.key, None if restored == original else "\n".join(restored))
+
+
+def _with_places(answers: Answers, review: Review, lines: Sequence[Line]) -> Answers:
+    """Return the answers, with each newly requested task marked with its part and agenda item."""
+    requests = dict(answers.requests)
+    for difference in review.questions:
+        if (key := f"{NEW_TASK}{difference.id}:text") in requests:
+            above = review.comparison.body[: difference.start]
+            requests[key] = replace(requests[key], place=_place_below(above, lines))
+    return replace(answers, requests=requests)
+
+
+def _place_below(above: Sequence[Block], lines: Sequence[Line]) -> str:
+    """Return the part and agenda item, as `kind:item`, of a line that follows these blocks.
+
+    They are those of the last line of the record that the blocks still have, in order.
+    """
+    kind, item, start = NoteKind.CONCLUSION, "", 0
+    written = [plain_text(block) for block in above]
+    for line in (line for line in lines[1:] if not line.key.startswith(PREFIX)):
+        first = next(map(plain_text, paragraphs_of(line)), None)
+        if first is None or first not in written[start:]:
+            continue
+        start, item = written.index(first, start) + 1, line.item
+        if line.key.startswith("part_"):
+            kind = NoteKind.PROMISE if line.key == "part_promise" else NoteKind.CONCLUSION
+    return f"{kind}:{item}"

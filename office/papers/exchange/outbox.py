@@ -1,0 +1,123 @@
+"""Puts messages into the outbox, in the same transaction as the action that they report.
+
+A package is one XML message exchanged with another body: a document with its files, or a status
+that reports on a document. A round is one run of the job that fetches and posts packages. The link
+is the connection to the axis, the government's service that carries them.
+"""
+
+from msgspec.structs import replace
+from sqlalchemy import Connection, select
+
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.errors import UserError
+from office.kit.changes import Change
+from office.kit.council.profile import current_profile
+from office.kit.database.records import fetch_one
+from office.kit.jobs.queue import resume
+from office.kit.jobs.tables import jobs
+from office.papers.exchange.edxml.faults import SECRET, BadPackage
+from office.papers.exchange.edxml.messages import DocumentReference, Message, Organ, Staff, Status
+from office.papers.exchange.edxml.statuses import RECALLS, StatusCode
+from office.papers.exchange.tables import Fault, InboxMessage, inbox, link, outbox
+
+ROUND = "exchange.round"
+QUEUED = outbox.c.ended_at.is_(None)
+DELAYED = QUEUED & outbox.c.last_failure.is_not(None)
+UNCONFIRMED = DELAYED & outbox.c.unconfirmed  # one that is being posted has no failure
+
+
+def queue(tx: Change, message: Message, **columns: object) -> int:
+    """Add a message to the outbox, and return the package's id.
+
+    Raise BadPackage if the standard does not allow the message.
+    """
+    from office.papers.exchange.edxml.writer import serialize_message
+
+    wake(tx.connection)
+    return _add(tx, envelope=serialize_message(message).decode(), **columns)
+
+
+def staff_of(tx: Change) -> Staff:
+    """Return the staff member to name in a message: the user, or in a job the records desk."""
+    name = tx.request.user.name if tx.request else text("vi", "exchange.records_desk")
+    return Staff(department=text("vi", "exchange.office"), name=name)
+
+
+def for_each_recipient(recall: Status) -> list[Status]:
+    """Split a recall into one status for each recipient.
+
+    An axis ignores a status's `To`, and delivers it to the body in `ResponseFor`.
+    """
+    return [
+        replace(recall, to=(), about=replace(recall.about, organ=organ))
+        for organ in recall.recipients
+    ]
+
+
+def queue_status(tx: Change, status: Status, **columns: object) -> None:
+    """Queue a status, with a neutral description if its own looks like a mark of secrecy.
+
+    A reason such as "Văn bản mật" would be refused, but the status must still go out.
+    """
+    status = replace(status, staff=staff_of(tx))
+    try:
+        queue(tx, status, **columns)
+    except BadPackage as bad:
+        if bad.reason != SECRET:
+            raise
+        queue(tx, replace(status, description=text("vi", "exchange.secret")), **columns)
+
+
+def send_status(tx: Change, package: InboxMessage, code: StatusCode, reason: str = "") -> None:
+    """Tell a document's sender what has become of it.
+
+    If no valid status can be written, the failure is recorded and the action goes on.
+    """
+    id = package.updates or package.document
+    about = DocumentReference(organ=package.sender, code=package.code, id=id, issued=package.issued)
+    us = Organ(package.own_id, package.addressee or current_profile().name or package.own_id)
+    status = Status(sender=us, about=about, code=code, at=localtime(tx.now), description=reason)
+    update_package(tx.connection, package.id, **{"recall" if code in RECALLS else "told": code})
+    try:
+        queue_status(tx, status, code=package.code, about=package.id)
+    except BadPackage as bad:
+        _add(tx, code=package.code, about=package.id, ended_at=tx.now, fault=fault_of(bad))
+
+
+def send_again(connection: Connection, package: int) -> None:
+    """Queue a package anew if it has ended without leaving."""
+    failed = outbox.update().filter_by(id=package).where(outbox.c.fault.is_not(None))
+    fresh = dict.fromkeys(("ended_at", "fault", "last_failure", "first_refused_at", "retry_at"))
+    connection.execute(failed.values(failures=0, **fresh))
+    wake(connection)
+
+
+def update_package(connection: Connection, package: int, /, **values: object) -> InboxMessage:
+    """Update columns of a package in the inbox, and return the package as it is now."""
+    marked = inbox.update().filter_by(id=package).values(values)
+    return fetch_one(connection, InboxMessage, marked.returning(inbox))
+
+
+def fault_of(error: UserError) -> Fault:
+    """Return an error in the form that is stored, so that each reader gets their own language."""
+    return {"key": error.reason, "facts": error.values}
+
+
+def wake(connection: Connection) -> None:
+    """Make the next round due at once."""
+    note_link(connection, polled_at=None)
+    if job := connection.scalar(select(jobs.c.id).filter_by(periodic=ROUND)):
+        resume(connection, job)
+
+
+def note_link(connection: Connection, **values: object) -> None:
+    """Update the state of the link to the axis, creating its row if necessary."""
+    if not connection.execute(link.update().values(values)).rowcount:
+        connection.execute(link.insert().values(id=1, **values))
+
+
+def _add(tx: Change, **columns: object) -> int:
+    """Insert a row into the outbox, and return its id."""
+    new = outbox.insert().values(owner=tx.by.actor, queued_at=tx.now, **columns)
+    return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())

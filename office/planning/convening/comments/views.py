@@ -1,0 +1,125 @@
+"""The office reads the comments item by item, and exports them as a table.
+
+Delegates write them before a session. A subject is what a comment is about: the session, an agenda
+item, or one version of a document.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from sqlalchemy import func, select
+from starlette.responses import Response
+
+from db.engine import write
+from hub.catalogue import text
+from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.kit.download import download, make_file
+from office.kit.formats import parse_id
+from office.kit.rendering import render
+from office.kit.roles import ORGANIZERS
+from office.kit.today import Todo
+from office.planning.convening.comments.subjects import CommentSubject, subjects_of
+from office.planning.convening.comments.tables import comments
+from office.sessions.documents.access import findable, reader_of
+from office.sessions.members.rules import roster_of
+from office.sessions.session.access import (
+    SessionContext,
+    get_next_session,
+    get_session,
+    upcoming_sessions,
+)
+
+COLUMNS = ("item", "document", "who", "text", "day")
+
+
+def index(request: PageRequest) -> Response:
+    context = get_session(request)
+    subjects, names = _commented(request, context), _names(context)
+    written = [comment for subject in subjects for comment in subject.comments]
+    values = {"subjects": subjects, "names": names, "written": written}
+    return render(request, "comments/front.html", 200, held=context, **values)
+
+
+def mark_read(request: PageRequest) -> Response:
+    """Mark the comments that the page showed as read. Newer or changed ones stay unread."""
+    shown = (
+        comments.c.session == get_session(request).number,
+        comments.c.id <= parse_id(request.form.get("last", "")),
+    )
+    with write(request.site.office) as connection:
+        connection.execute(comments.update().where(*shown).values(read=True))
+    return request.redirect(request.user.path)
+
+
+def export(request: PageRequest) -> Response:
+    """Download all comments as a Word file or, with `?as=xlsx`, as a workbook."""
+    context, language = get_session(request), request.user.language
+    names, extension = _names(context), "xlsx" if request.query.get("as") == "xlsx" else "docx"
+    rows = [
+        (
+            subject.heading,
+            subject.document,
+            names[comment.person],
+            comment.text,
+            localtime(comment.at).date(),
+        )
+        for subject in _commented(request, context)
+        for comment in subject.comments
+    ]
+    headings = [text(language, f"comments.head_{column}") for column in COLUMNS]
+    title = text(language, "comments.title")
+    result = make_file(as_table, extension, title, context.meeting.session.name, headings, rows)
+    return download(request, result, f"gop-y-cua-dai-bieu.{extension}")
+
+
+def as_table(form: str, title: str, note: str, headings: list[str], rows: Sequence[Any]) -> bytes:
+    """Return the rows as an XLSX or DOCX file, as `form` says. This runs in a child process."""
+    from office.kit.export import Export, as_docx, as_xlsx
+
+    return (as_xlsx if form == "xlsx" else as_docx)(Export(title, note, headings, rows))
+
+
+def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each coming session that has unread comments."""
+    for context in upcoming_sessions(request):
+        if count := _unread_in(request, context):
+            yield Todo(
+                title=text(request.user.language, "comments.todo", count=count),
+                path=f"{context.path}/comments",
+                act=text(request.user.language, "comments.read"),
+            )
+
+
+def unread(request: PageRequest) -> int:
+    """Count the new comments of the visitor's next session that the page would show."""
+    context = get_next_session(request)
+    return _unread_in(request, context) if context else 0
+
+
+def _unread_in(request: PageRequest, context: SessionContext) -> int:
+    """Count a session's unread comments that the user may see. Only organizers have any."""
+    if not context.roles & ORGANIZERS:
+        return 0
+    new = select(func.count()).select_from(comments).filter_by(session=context.number, read=False)
+    if not request.db.scalar(new):
+        return 0
+    return sum(
+        not comment.read for subject in _commented(request, context) for comment in subject.comments
+    )
+
+
+def _commented(request: PageRequest, context: SessionContext) -> list[CommentSubject]:
+    """Return the subjects that have comments and that the user may know of."""
+    subjects = subjects_of(request.db, context, request.user.language, findable(reader_of(request)))
+    return [subject for subject in subjects if subject.comments]
+
+
+def _names(context: SessionContext) -> dict[str, str]:
+    """Return everybody's name: a delegate may have left the list since writing."""
+    known = {person.id: person.name for person in context.meeting.people.values()}
+    return defaultdict(
+        lambda: "–",
+        known | {delegate.id: delegate.label for delegate in roster_of(context.meeting)},
+    )

@@ -1,0 +1,82 @@
+"""Logs a search by sender, and replaces a code or a report's link.
+
+A code is the number with which a citizen looks up their submission. The reporter of a local problem
+has a secret link instead. A match is a submission or reporter that the search found, and a look is
+a logged viewing of their identity.
+"""
+
+import secrets
+
+from sqlalchemy import Connection
+
+from hub.catalogue import LANGUAGES, text
+from hub.errors import UserError
+from hub.settings import Settings
+from office.casework.feedback import identity
+from office.casework.feedback import store as cases
+from office.casework.feedback.links import link_url
+from office.casework.feedback.messages.jobs import post_message
+from office.casework.feedback.tables import reporters
+from office.casework.letters.identity import Identities
+from office.kit.changes import Change
+from office.kit.fingerprints import digest_of
+from office.public.citizen_inbox import operations as inbox
+from office.public.citizen_inbox import queries
+from office.public.lost_codes.search import Match
+from office.public.submissions import store, subjects
+from office.public.submissions.codes import current_code
+from office.public.submissions.mail import REISSUED, tell_sender
+from office.public.submissions.subjects import RequestSubject
+from office.text.privacy.reissues import IdentityCheck, record_reissue
+
+# The contact field that must have matched for each way of checking an identity.
+PROVES = {
+    IdentityCheck.ID_CARD: "name",
+    IdentityCheck.CALL_BACK: "phone",
+    IdentityCheck.MAIL: "email",
+}
+
+
+def log_look(tx: Change, settings: Settings, match: Match) -> None:
+    """Record a look at a denouncer or a reporter, since a match tells the clerk who they are."""
+    reason = text(LANGUAGES[0], "lost_codes.look_reason")
+    if match.protected_writer:
+        Identities(tx.connection, settings).open(tx, match.protected_writer, "submission", reason)
+    elif match.case:
+        identity.look(tx, settings, match.case, reason)
+
+
+def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) -> None:
+    """Replace a match's code or link, and notify its sender. The old one stops working."""
+    if PROVES[check] not in match.fields:
+        raise UserError("lost_codes.not_proven")
+    subject = match.subject
+    record_reissue(tx, subject.name, check)
+    if subject.kind == subjects.REPORTER:
+        _replace_key(tx, id=subject.id)
+        post_message(tx.connection, settings, subject.id, "reissued", tx.now)
+        return
+    item = queries.find(tx.connection, subject.id)
+    if item and item.reporter_key:  # the old receipt also opened the report
+        key = _replace_key(tx, feedback=item.feedback, decides=True)
+        inbox.update(tx, item, reporter_key=store.key_of(settings).seal(key.encode()))
+    tell_sender(tx.connection, settings, subject.id, tx.now, REISSUED)
+
+
+def code_or_link(connection: Connection, settings: Settings, subject: RequestSubject) -> str:
+    """Return a submission's current code, or a reporter's current link."""
+    if subject.kind == subjects.SUBMISSION:
+        return current_code(connection, settings, subject.id)
+    reporter = cases.get_reporter(connection, subject.id)
+    return link_url(settings, cases.get_case(connection, reporter.feedback).code, reporter)
+
+
+def _replace_key(tx: Change, **reporter: object) -> str:
+    """Give the matching reporter a new key, and return it.
+
+    The phone's key, the link and a counter's slip all depend on it, so they stop working.
+    """
+    key = secrets.token_hex(16)
+    update = reporters.update().filter_by(**reporter)
+    tx.connection.execute(update.values(key=digest_of(key)))
+    return key

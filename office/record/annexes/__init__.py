@@ -1,5 +1,0 @@
-"""The annexes to the minutes, their tables and pages for the press, and extracts of decisions."""
-
-from office.record.annexes.files import annex_files, annexes_of
-
-__all__ = ["annex_files", "annexes_of"]

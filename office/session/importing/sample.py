@@ -1,8 +1,0 @@
-"""The blank workbook that the import page offers."""
-
-
-def blank_xlsx(language: str) -> bytes:
-    """Return the workbook to fill in."""
-    from office.session.reading.template import template_xlsx
-
-    return template_xlsx(language=language)

@@ -1,0 +1,92 @@
+"""Finds each change on the pages of the new version, for the reader to mark.
+
+A piece is a stretch of a clause's text, and is marked if the other version lacks it. A clause's
+fate is what became of it, such as changed or moved.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, takewhile
+
+from msgspec import Struct
+
+from office.sessions.documents.compare.rules import ClauseDiff, Fate, Piece
+from office.sessions.documents.compare.words import UNPRINTED, Token, Words, letters_of
+
+MOST_QUOTED = 60  # words of the old version
+
+
+class ChangeLocation(Struct, frozen=True):
+    """Where one change is printed. It is `Change` in `hub/client/documents/shelf.ts`."""
+
+    fate: Fate
+    boxes: list[tuple[int, int, int, int, int]]  # page, x, y, width, height; no width: a removal
+    gone: list[tuple[int, int]]  # page and index of the old version's words
+
+
+class WordFinder:
+    """Finds clauses among a version's words, each after the one before."""
+
+    def __init__(self, words: Words) -> None:
+        self._words, self._letters = words, letters_of(words)
+        self._starts = list(
+            accumulate((len(letters_of([token])) for token in words[:-1]), initial=0)
+        )
+        self.start = self.end = 0
+
+    def marked(self, pieces: Sequence[Piece]) -> Words:
+        """Advance to the clause that these pieces form, and return the words of its
+        marked pieces.
+        """
+        self.start = self.end = self._letters.index(_letters(pieces), self.end)
+        tokens: Words = []
+        for piece in pieces:
+            begin, self.end = self.end, self.end + len(_letters([piece]))
+            if piece[1]:
+                tokens += self._words[self._index(begin) : self._index(self.end - 1) + 1]
+        return list(dict.fromkeys(tokens))
+
+    def word_before(self, offset: int) -> Token:
+        """Return the word that holds the letter before an offset."""
+        return self._words[self._index(max(0, offset - 1))]
+
+    def _index(self, offset: int) -> int:
+        """Return the index of the word that holds the letter at an offset."""
+        return bisect_right(self._starts, offset) - 1
+
+
+def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[ChangeLocation]:
+    """Yield the boxes to highlight for each changed clause, and the old words that are gone.
+
+    A pure removal gets a box without width, at the spot where the words stood.
+    """
+    was, now = WordFinder(old), WordFinder(new)
+    for line in lines:
+        moved = line.fate is Fate.MOVED
+        gone = [] if moved else was.marked(line.before)
+        added = now.marked([(text, differs or moved) for text, differs in line.after])
+        if not line.counts:
+            continue
+        boxes = _boxes(added)
+        if not boxes:
+            kept = _letters(list(takewhile(lambda piece: not piece[1], line.before)))
+            last = now.word_before(now.start + len(kept))
+            boxes = [(last.page, last.right, last.top, 0, last.bottom - last.top)]
+        quoted = [(token.page, token.index) for token in gone if token.index != UNPRINTED]
+        yield ChangeLocation(line.fate, boxes, quoted[:MOST_QUOTED])
+
+
+def _letters(pieces: Sequence[Piece]) -> str:
+    """Return the text of some pieces without spaces."""
+    return "".join("".join(text for text, _ in pieces).split())
+
+
+def _boxes(words: Words) -> list[tuple[int, int, int, int, int]]:
+    """Return one box for each run of neighbouring words in a line."""
+    runs: list[tuple[Token, Token]] = []
+    for word in words:
+        last = runs[-1][1] if runs else word
+        joins = last.index + 1 == word.index and last.is_level_with(word) and last.left < word.left
+        runs.append((runs.pop()[0] if joins else word, word))
+    boxes = ((a.page, a.left, a.top, b.right - a.left, a.bottom - a.top) for a, b in runs)
+    return list(dict.fromkeys(boxes))

@@ -1,0 +1,95 @@
+"""Lists a session's documents by agenda item, with views of what is missing or waiting.
+
+A folder holds the documents of one agenda item, and a paper is one document with its versions. A
+view is one tab of the list. A stray folder is one whose item has left the agenda.
+"""
+
+from collections.abc import Callable, Collection, Iterator
+
+from msgspec.structs import replace
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
+from office.kit.search.rules import clean_query, parse, terms_of
+from office.sessions.documents.dossiers.audience import before_votes, reach_of
+from office.sessions.documents.dossiers.context import next_step_context, render_page
+from office.sessions.documents.dossiers.folders import FiledDocument, Folder, folders_of, papers_in
+from office.sessions.documents.dossiers.rules import VersionStatus
+from office.sessions.documents.rules import Kind
+from office.sessions.session.access import get_session
+
+DocumentFilter = Callable[[Folder, FiledDocument], bool]
+BY_STANDING = {
+    "unsent": (VersionStatus.DRAFT, VersionStatus.APPROVED, VersionStatus.WORKING),
+    "submitted": (VersionStatus.SUBMITTED,),
+    "trouble": (VersionStatus.RETURNED, VersionStatus.FAILED),
+    "partial": (VersionStatus.PARTIAL,),
+    "issued": (VersionStatus.ISSUED,),
+    "withdrawn": (VersionStatus.WITHDRAWN,),
+}
+
+
+def index(request: PageRequest) -> Response:
+    """Show the view of `?view=`, narrowed by `?q=` and `?kind=`."""
+    context = get_session(request)
+    folders = folders_of(request.db, request, context)
+    issued = [paper.issued for paper in papers_in(folders) if paper.issued]
+    reach = reach_of(request.db, context.meeting, issued)
+    unopened = {
+        row.document for row in before_votes(context.meeting, folders) if reach[row.id].unopened
+    }
+    views = _views(folders, unopened)
+    view = request.query.get("view", "") if request.query.get("view") in views else ""
+    raw_value, kind = clean_query(request.query.get("q", "")), request.query.get("kind", "")
+    shown = _search(views[view], raw_value, kind) if raw_value or kind else views[view]
+    counts = {
+        name: len(in_view if name == "missing" else papers_in(in_view))
+        for name, in_view in views.items()
+    }
+    asked = {"view": view, "typed": raw_value, "kind": kind, "kinds": list(Kind), "counts": counts}
+    listed = {folder.id for folder in views[""]} if counts[""] else set()
+    rest = [folder for folder in folders if folder.number and folder.id not in listed]
+    rows = {"folders": shown, "rest": rest, "reach": reach, "rows": len(papers_in(shown))}
+    on_agenda = papers_in(folder for folder in folders if folder.number)
+    rows["has_issued"] = any(paper.issued for paper in on_agenda)
+    step = next_step_context(
+        context.roles, papers_in(folder for folder in shown if not folder.stray)
+    )
+    return render_page(request, "list", context.roles, held=context, **asked, **rows, **step)
+
+
+def _views(folders: list[Folder], unopened: Collection[int]) -> dict[str, list[Folder]]:
+    """Return the folders of each view by its name, each with only that view's documents."""
+    return {
+        "": [folder for folder in folders if folder.papers or folder.missing or folder.withheld],
+        "missing": [replace(folder, papers=[]) for folder in folders if folder.missing],
+        **{
+            name: [*_filter_folders(folders, _has_status(among))]
+            for name, among in BY_STANDING.items()
+        },
+        "unopened": [*_filter_folders(folders, lambda _, paper: paper.latest.document in unopened)],
+        "stray": [*_filter_folders(folders, lambda folder, _: folder.stray)],
+    }
+
+
+def _has_status(among: Collection[VersionStatus]) -> DocumentFilter:
+    return lambda _, paper: paper.standing in among
+
+
+def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
+    """Keep only the documents that match a search text and a kind."""
+    query = parse(raw_value)
+
+    def fits(folder: Folder, paper: FiledDocument) -> bool:
+        row, item = paper.latest, folder.item.title if folder.item else ""
+        words = " ".join((row.title, row.document_number, row.body, row.name, item))
+        return kind in ("", row.kind) and (not raw_value or query.matches(terms_of("", words)))
+
+    return [*_filter_folders(folders, fits)]
+
+
+def _filter_folders(folders: list[Folder], test: DocumentFilter) -> Iterator[Folder]:
+    """Yield each folder with only its documents that pass a test, unless none does."""
+    for folder in folders:
+        if papers := [paper for paper in folder.papers if test(folder, paper)]:
+            yield replace(folder, papers=papers)

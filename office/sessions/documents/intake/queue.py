@@ -1,0 +1,129 @@
+"""Loads the files that were handed in for a session, by their stage.
+
+Such a file is called an arrival, and its stage says how far it has got, from being read to being
+filed. A rendition is the PDF and the page pictures made from one uploaded file.
+"""
+
+from collections import Counter
+from typing import Any
+
+from msgspec import convert
+from sqlalchemy import ColumnElement, Connection, Select, case, exists, func, select
+
+from office.kit.database.records import Record, fetch_all, fetch_first
+from office.kit.files.tables import uploads
+from office.kit.jobs.tables import ACTIVE, jobs
+from office.sessions.documents.access import select_versions
+from office.sessions.documents.content import Remark
+from office.sessions.documents.intake.tables import IntakeFile, Stage, arrivals
+from office.sessions.documents.rules import State
+from office.sessions.documents.tables import documents, renditions, versions
+
+TROUBLE = (Stage.FAILED, Stage.REFUSED, Stage.ERASED)
+WITH_RENDITION = arrivals.outerjoin(renditions)
+_ERASED = renditions.c.state == "erased"
+_SHELVED = exists().where(versions.c.rendition == arrivals.c.rendition).correlate(arrivals)
+STAGE = case(
+    (arrivals.c.stage == Stage.CLOSED, Stage.CLOSED),
+    (_ERASED & (arrivals.c.stage == Stage.COPY), Stage.CLOSED),
+    (_ERASED, Stage.ERASED),
+    ((arrivals.c.stage == Stage.READING) & (renditions.c.state == "failed"), Stage.FAILED),
+    ((arrivals.c.stage == Stage.FILED) & ~_SHELVED, Stage.CLOSED),
+    else_=arrivals.c.stage,
+)
+
+
+class Arrival(IntakeFile, frozen=True):
+    """A file with its current stage and its rendition's facts. A refused one has no rendition."""
+
+    pages: int | None
+    remarks: list[dict[str, Any]] | None
+    source: str | None
+    pdf: str | None
+
+    @property
+    def rendition_id(self) -> int:
+        """The rendition of a file that was not refused."""
+        assert self.rendition is not None  # only a refused file has none
+        return self.rendition
+
+
+class PendingUpload(Record, frozen=True):
+    """An upload that is incomplete, or waits for the worker."""
+
+    id: str
+    name: str
+    size: int
+    received: int
+    updated_at: int
+
+
+def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
+    """Return the condition that a file belongs to a session and is in one of these stages."""
+    return (arrivals.c.session == session) & STAGE.in_(stages)
+
+
+def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
+    """Return the files that meet a condition, oldest first, with what their renditions say."""
+    columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
+    name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
+    result = renditions.c["pages", "remarks", "source", "pdf"]
+    listed = select(*columns, STAGE.label("stage"), name, *result).select_from(WITH_RENDITION)
+    return listed.where(condition).order_by(arrivals.c.id)
+
+
+def list_arrivals(connection: Connection, condition: ColumnElement[bool]) -> list[Arrival]:
+    """Return the files that meet a condition on `WITH_RENDITION`, oldest first."""
+    return fetch_all(connection, Arrival, select_arrivals(condition))
+
+
+def find_arrival(connection: Connection, condition: ColumnElement[bool]) -> Arrival | None:
+    """Return the oldest file that meets a condition on `WITH_RENDITION`."""
+    return fetch_first(connection, Arrival, select_arrivals(condition).limit(1))
+
+
+def count_by_stage(connection: Connection, session: int) -> Counter[str]:
+    """Return how many files are in each stage."""
+    return Counter(
+        connection.scalars(select(STAGE).select_from(WITH_RENDITION).where(of_session(session)))
+    )
+
+
+def of_session(session: int) -> ColumnElement[bool]:
+    return arrivals.c.session == session
+
+
+def retained_renditions(session: int) -> Select[Any]:
+    """Select the renditions of a session's files that are in review, filed or set aside."""
+    condition = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
+    return select(arrivals.c.rendition).select_from(WITH_RENDITION).where(condition).correlate(None)
+
+
+def active_versions(session: int) -> Select[Any]:
+    """Select a session's versions that are not withdrawn.
+
+    It checks no rights, so use it only to compare, never to show.
+    """
+    return select_versions((documents.c.session == session) & (versions.c.state != State.WITHDRAWN))
+
+
+def why_of(file: Arrival) -> Remark:
+    """Return why a file was refused, failed or was erased, or what is doubtful about it."""
+    reason = file.why
+    if file.stage in (Stage.FAILED, Stage.ERASED):
+        assert file.remarks  # failing and erasing both store their reason
+        reason = file.remarks[0]
+    return convert(reason or {"key": "intake.doubt_aside"}, Remark)
+
+
+def intake_path(session: object) -> str:
+    return f"/office/sessions/{session}/documents/intake"
+
+
+def arriving_uploads(connection: Connection, session: int) -> list[PendingUpload]:
+    """Return the uploads that are whole and wait for the worker."""
+    whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
+    here = uploads.c.page == f"{intake_path(session)}/uploads"
+    return fetch_all(
+        connection, PendingUpload, whole.where(here, uploads.c.name != "").order_by(jobs.c.id)
+    )

@@ -1,0 +1,36 @@
+"""Loads documents, renditions and pages. The caller checks rights with `access`.
+
+A rendition is the PDF and the page pictures made from one uploaded file.
+"""
+
+from sqlalchemy import Connection, select
+
+from office.kit.database.records import fetch_first, fetch_one
+from office.sessions.documents.tables import (
+    Document,
+    Rendition,
+    RenditionPage,
+    documents,
+    pages,
+    renditions,
+)
+
+
+def find_document(connection: Connection, id: object) -> Document | None:
+    return fetch_first(connection, Document, select(documents).filter_by(id=id))
+
+
+def find_rendition(connection: Connection, id: int) -> Rendition | None:
+    return fetch_first(connection, Rendition, select(renditions).filter_by(id=id))
+
+
+def find_page(connection: Connection, rendition: int, number: int) -> RenditionPage | None:
+    """Return a page of a rendition, or None if it has not been made."""
+    query = select(pages).filter_by(rendition=rendition, number=number)
+    return fetch_first(connection, RenditionPage, query)
+
+
+def get_page(connection: Connection, rendition: int, number: int) -> RenditionPage:
+    """Return a page that must exist."""
+    query = select(pages).filter_by(rendition=rendition, number=number)
+    return fetch_one(connection, RenditionPage, query)

@@ -1,0 +1,1 @@
+"""Tests that check every form of the office and the portal."""

@@ -1,5 +1,0 @@
-"""The council of the voters' messages."""
-
-from tests.office.delegate_messages.conftest import council, office
-
-__all__ = ["council", "office"]

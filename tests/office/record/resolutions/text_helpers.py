@@ -1,8 +1,0 @@
-"""What `test_text.py` shares with other tests."""
-
-from office.record.resolutions.text.extraction import extract_draft
-from office.record.resolutions.text.pieces import parse_blocks
-
-
-def pieces_of(text):
-    return extract_draft(parse_blocks(text))[1]

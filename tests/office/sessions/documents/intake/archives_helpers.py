@@ -1,0 +1,26 @@
+"""What `test_archives.py` shares with other tests."""
+
+import io
+from pathlib import Path
+
+from hub.errors import UserError
+from hub.settings import Settings
+from office.sessions.documents.intake.archives import Piece, Unpacker
+
+PDF = b"%PDF-1.4"
+
+
+def unpacked(folder: Path, content: bytes, **settings: int) -> dict[str, bytes | str]:
+    """Return each file's content, or the reason why there is none."""
+    unpacking = Unpacker(Settings(data_dir=folder, files_spare_mb=0, **settings), len(content))
+    found, places = {}, set()
+    for piece in unpacking.pieces(Piece("u", "gửi.zip", len(content), io.BytesIO(content))):
+        assert piece.place not in places
+        places.add(piece.place)
+        if isinstance(piece.content, UserError):
+            found[piece.name] = piece.content.reason
+        else:
+            piece.content.seek(0)
+            found[piece.name] = piece.content.read()
+    assert not list(folder.iterdir())
+    return found

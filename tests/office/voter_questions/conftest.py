@@ -1,5 +1,0 @@
-"""The same council as for messages to delegates."""
-
-from tests.office.delegate_messages.conftest import council, office, user
-
-__all__ = ["council", "office", "user"]

@@ -1,0 +1,1 @@
+"""Tests that play desk, tablets and wall together, or check all screens alike."""
