@@ -26,7 +26,7 @@ findings = Table(
     Column("grounds", Text, nullable=False),
     Column("request", Text, nullable=False),
     Column("closed", Text, nullable=False, server_default=""),  # why it was withdrawn or ended
-    # These two are as 0.3.0 left them; `office.agenda` has the links.
+    # These two are as 0.3.0 left them; `agenda` has the links.
     Column("session", Integer),
     Column("item", Text, nullable=False, server_default=""),
     sqlite_autoincrement=True,

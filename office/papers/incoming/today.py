@@ -8,13 +8,14 @@ from sqlalchemy import ColumnElement, Text, cast, false, func, literal, or_, sel
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_first
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 from office.kit.rights import actor_of, may
 from office.kit.rights.ability import Action, can_act
 from office.kit.rights.departures import has_left
 from office.kit.today import Todo
 from office.papers.incoming import book
 from office.papers.incoming.forms import USUAL
+from office.papers.incoming.hooks import OPEN_SUBJECTS
 from office.papers.incoming.tables import IncomingPaper, State, incoming, overdue
 from office.papers.registers.books import IN
 from office.papers.registers.permissions import KEEP, OVERSEE
@@ -23,11 +24,9 @@ from office.papers.registers.permissions import KEEP, OVERSEE
 def has_open_work() -> ColumnElement[bool]:
     """Match papers with open tasks. Such a paper is a to-do again only when they have ended."""
     subject = literal("document:") + cast(incoming.c.id, Text)
-    queries = (office_slice.open_subjects for office_slice in active_slices())
     conditions = [
         query.where(query.selected_columns[0] == subject).exists()
-        for query in queries
-        if query is not None
+        for query in implementations_of(OPEN_SUBJECTS)
     ]
     return or_(false(), *conditions)
 

@@ -12,12 +12,18 @@ from office.casework.assignments.links import Links
 from office.casework.tasks.doing.roles import GRACE
 from office.casework.tasks.doing.tables import TaskLink, keys, links
 from office.casework.tasks.rules import Status
-from office.casework.tasks.store import COUNTED, IS_OPEN, find_task, helpers_of
+from office.casework.tasks.store import (
+    CORRECTABLE_SUBJECTS,
+    COUNTED,
+    IS_OPEN,
+    find_task,
+    helpers_of,
+)
 from office.casework.tasks.tables import Task, TaskHelper, helpers, tasks
 from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import RECEIVES_MAIL
 from office.kit.notices.tables import mailbox
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
@@ -40,9 +46,9 @@ _ITS_TASK = (
 
 def _has_work(now: int) -> ColumnElement[bool]:
     """Return the condition that a link's body may report on its task, or could until just now."""
-    correctable = (entry.correctable_subjects for entry in slices())
+    correctable = implementations_of(CORRECTABLE_SUBJECTS)
     corrects = (tasks.c.status == Status.DONE) & or_(
-        false(), *(tasks.c.subject.in_(query) for query in correctable if query is not None)
+        false(), *(tasks.c.subject.in_(query) for query in correctable)
     )
     return _ITS_TASK.where(IS_OPEN | corrects) | (links.c.taken_at > now - GRACE)
 

@@ -87,7 +87,7 @@ decisions = Table(
     *text_columns("notation"),
     Column("day", Date),  # none until it is adopted
     Column("outgoing", ForeignKey(outgoing.c.id), index=True),  # none: it was issued elsewhere
-    Column("session", Integer),  # these two as 0.3.0 left them; `office.agenda` has the links
+    Column("session", Integer),  # these two as 0.3.0 left them; `agenda` has the links
     Column("item", Text),
     Column("filed", Text),  # a fingerprint of the council's draft resolution as it was filed
     UniqueConstraint("year", "programme", "round"),
