@@ -193,7 +193,7 @@ PARTS_OF_EVENTS = {
     "Difference": "kind item title field was now",
     "Person": "id name title group seat room represents constituency -born",
     "Group": "id name",
-    "Room": "id name kind joins presiding secretary groups members item queue parked moved"
+    "Room": "promises id name kind joins presiding secretary groups members item queue parked moved"
     " microphones scene vote left_behind -speech -interrupted -undoable",
     "Microphones": "open asking cut",
     "Scene": "vote style text summary",

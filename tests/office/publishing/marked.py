@@ -121,6 +121,7 @@ HUB_KEYS = """
     PostponeSpeech.call PrepareElection.parts PrepareVote.rule PromiseCaptured.answer PutBack.part
     QuestionHandedIn.entered_by QuestionRegistered.form RecordApproval.date RecordCopies.by
     RecordLoss.boxes RecordSuspensions.left RemoveNote.note Room.kind Room.left_behind Room.moved
+    Room.promises
     Room.parked Room.queue RoomAdded.kind Scene.summary Settings.agenda_change Settings.days_off
     Settings.election_no_majority Settings.election_none_chosen Settings.election_tie
     Settings.sheet_invalid_scope Settings.sheet_percent_base Settings.total_counts
