@@ -32,6 +32,17 @@ class Fate(StrEnum):
     MOVED = auto()
 
 
+class CellChange(Struct, frozen=True):
+    """A table's cell in both versions. It is placed in the new one, unless it was removed."""
+
+    row: str
+    column: str
+    old: str
+    new: str
+    page: int
+    y: int
+
+
 class ClauseDiff(Struct, frozen=True):
     """One clause in both versions. `key` stays the same whenever the two are compared."""
 
@@ -41,6 +52,8 @@ class ClauseDiff(Struct, frozen=True):
     before: list[Piece]
     after: list[Piece]
     key: str
+    cells: list[CellChange] = []
+    only_cells: bool = False  # nothing else of it differs
 
     @property
     def counts(self) -> bool:
@@ -135,7 +148,7 @@ def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
     """Return both texts in pieces, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
-    steps = _steps(old, new)
+    steps = matched_stretches(old, new)
     before = [(was, differs) for was, _, differs in steps]
     return _tidied(before), _tidied([(now, differs) for _, now, differs in steps])
 
@@ -143,7 +156,7 @@ def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
 def merged_words(old: str, new: str) -> list[tuple[str, str]]:
     """Merge both texts into one list of stretches, each "removed", "added" or in both ("")."""
     results: list[tuple[str, str]] = []
-    for was, now, differs in _steps(old, new):
+    for was, now, differs in matched_stretches(old, new):
         apart = f" {now.lstrip()}" if was and now else now
         sides = [(was, Fate.REMOVED), (apart, Fate.ADDED)] if differs else [(now, "")]
         for words, fate in sides:
@@ -153,7 +166,7 @@ def merged_words(old: str, new: str) -> list[tuple[str, str]]:
     return results
 
 
-def _steps(old: str, new: str) -> list[tuple[str, str, bool]]:
+def matched_stretches(old: str, new: str) -> list[tuple[str, str, bool]]:
     """Return the texts as matching stretches: the old one, the new one, and whether they differ."""
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)
     was, now = ([token.strip() for token in side] for side in tokens)

@@ -44,7 +44,9 @@ class Scorer:
             (term.partition(JOINT)[0], term.rpartition(JOINT)[2], _phrase(term), weight)
             for term, weight in self.weights.items()
         ]
+        self._synonyms = {_phrase(term): self.weights[term] for term in question.synonyms}
         self._pairs = {_phrase(term) for term in self.weights if JOINT in term}
+        self._pairs -= self._synonyms.keys()
         self._words = {word for term in self.weights for word in term.split(JOINT)}
         self._words.update(*question.spellings.values())
 
@@ -70,7 +72,7 @@ class Scorer:
         length = 1 - B + B * len(words) / self._mean_length
         score = 0.0
         for first, last, phrase, weight in self._terms:
-            if first not in present or last not in present:
+            if first not in present or last not in present or phrase in self._synonyms:
                 continue
             if phrase in self._pairs:
                 count = text.count(phrase) if first in counts and last in counts else 0
@@ -80,6 +82,10 @@ class Scorer:
             doubt = OTHER_DIACRITICS if first in others or last in others else 1
             score += doubt * weight * frequency * (K1 + 1) / (frequency + K1)
         return score
+
+    def synonym_score(self, terms: str) -> float:
+        """Return what a text gains by the question's synonyms, which `score` leaves out."""
+        return sum(weight for phrase, weight in self._synonyms.items() if phrase in terms)
 
     def exact_matches(self, terms: str) -> int:
         """Count the question's quoted phrases and documents' numbers that a text has."""

@@ -4,6 +4,7 @@ A piece is one paragraph, table or picture of the text, with a lasting key. Prin
 such as the sentence on adoption, which cannot be edited.
 """
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from difflib import SequenceMatcher
@@ -21,6 +22,7 @@ from office.record.resolutions.text.pieces import Piece, mark_in, tidy
 
 Pair = tuple[Piece | None, Piece | None]  # a printed piece, and what the file has in its place
 LEAST_ALIKE = 0.5
+_WORD = re.compile(r"\s*(?:\w+|\S)")  # or one sign, with the space before it
 
 
 def edits_from(
@@ -43,6 +45,7 @@ def edits_from(
             was = next(piece.text for piece in pieces if piece.key == key)
             text = "\n".join(was if line is None else line for line in lines)
             require_same_verdict(was, text)
+            text = _without_filling(text, key, pieces, as_printed)
             edits.append(
                 replace(first, number=first.number + len(edits), key=key, was=was, text=text)
             )
@@ -53,6 +56,47 @@ def edits_from(
         if old is not new and (differing := old or new):
             raise UserError("resolutions.line_fixed", line=_wording(differing)[:200])
     return edits
+
+
+def _without_filling(
+    written: str,
+    key: str,
+    pieces: list[Piece],
+    as_printed: Callable[[list[Piece]], list[Piece]],
+) -> str:
+    """Return a piece's new text with the draft's own words where printing had filled in others.
+
+    Those are nobody's edit. They stay only if the text would print otherwise without them.
+    """
+
+    def printed_with(words: str) -> list[str]:
+        edit = Edit(number=0, key=key, text=words, reason="", by="", at=0)
+        return [_wording(piece) for piece in as_printed(apply_edit(pieces, edit))]
+
+    drafted, printed = (
+        next(_typed(piece) for piece in side if piece.key == key)
+        for side in (pieces, as_printed(pieces))
+    )
+    if drafted == printed or not written:
+        return written
+    shown, own = (_WORD.findall(words.rstrip(".")) for words in (printed, drafted))
+    typed = _WORD.findall(written)
+    kept = SequenceMatcher(None, shown, typed, autojunk=False).get_matching_blocks()
+    fillings = [
+        (slice(a - run.a + run.b, b - run.a + run.b), own[c:d])
+        for how, a, b, c, d in SequenceMatcher(None, shown, own, autojunk=False).get_opcodes()
+        for run in [run for run in kept if run.a <= a and b <= run.a + run.size][:1]
+        if how != "equal"
+    ]
+    wanted = printed_with(written)
+    # All at once, or else as many as possible from the first on.
+    for count in range(len(fillings), 0, -1):
+        undone = list(typed)
+        for place, words in reversed(fillings[:count]):
+            undone[place] = words
+        if printed_with("".join(undone)) == wanted:
+            return "".join(undone)
+    return written
 
 
 def require_same_people(voted: str, written: str) -> None:
