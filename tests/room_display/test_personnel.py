@@ -161,7 +161,7 @@ async def test_the_longest_title_of_a_sheet_is_turned_in_pages(chamber: Chamber)
         house, rating = Personnel(past), PrepareRating(title=(RATED * 10)[:1000], persons=PERSONS)
         house.counted(house.put(rating), RATING, *[(50, 20, 5)] * len(PERSONS))
 
-    await chamber.open(story)
+    await chamber.open(story, council(committee_needed=False))
     wall = await chamber.wall()
     await shows(wall, "sheet-result")
     assert await unread(wall) == []

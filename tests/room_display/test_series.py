@@ -50,8 +50,7 @@ async def test_the_wall_lists_what_is_voted_on_together(chamber: Chamber) -> Non
     band = await wall.locator(".w-big").evaluate("(one) => one.getBoundingClientRect().top")
     assert max(boxes) <= band
     last = wall.locator(".w-drafts li").last
-    # A full page stays for up to half a minute.
-    await expect(last).to_be_in_viewport(ratio=0.99, timeout=PATIENCE_MS + 30_000)
+    await expect(last).to_be_in_viewport(ratio=0.99, timeout=PATIENCE_MS)
     light = await chamber.wall(query="?theme=light")
     await light.locator(".w-drafts li").nth(3).wait_for()
     for one in (wall, light):
