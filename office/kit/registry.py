@@ -81,11 +81,16 @@ def _load(package: str) -> Slice:
 def implementations_of[T](hook: Hook[T], among: Iterable[Slice] | None = None) -> list[T]:
     """Return what the slices in a hook's reach, or these slices, add to it, in their order."""
     if among is None:
-        reached = {Reach.LISTED: slices, Reach.ACTIVE: active_slices, Reach.SECRECY: secrecy_slices}
-        among = reached[hook.reach]()
+        among = _slices_in(hook.reach)
     return [
         entry.value for office_slice in among for entry in office_slice.hooks if entry.hook is hook
     ]
+
+
+def _slices_in(reach: Reach) -> tuple[Slice, ...]:
+    if reach is Reach.SECRECY:
+        return secrecy_slices()
+    return active_slices() if reach is Reach.ACTIVE else slices()
 
 
 def pages() -> list[Page]:

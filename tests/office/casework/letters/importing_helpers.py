@@ -15,12 +15,22 @@ HEADINGS = (
 )
 SENT = "Đã chuyển, chưa trả lời", "Sở Xây dựng", "45/PC-HĐND ngày 04/09/2026"
 ANSWERED = "Đã trả lời", "Thanh tra tỉnh", "", "", "27/11/2026", WORDS.address
+
+
+def letter_row(number: int, who: Somebody, kind: str, summary: str, *course: str) -> tuple:
+    writer = f"{who.name}\nĐịa chỉ: {who.address}"
+    head = number, f"{number}/ĐT", "01/09/2026", writer, who.phone, kind, summary
+    return *head, *course, *[""] * (6 - len(course)), who.id_number
+
+
 REGISTER = (
     ("SỔ THEO DÕI ĐƠN THƯ NĂM 2026",),
     HEADINGS,
-    _row(1, ORDINARY, "KN", f"Ông {ORDINARY.name} khiếu nại giá bồi thường.", *SENT, "15/10/2026"),
-    _row(2, DENOUNCER, "Đơn tố cáo", WORDS.name, *ANSWERED),
-    _row(3, UNCLEAR, "Khác", WORDS.name),
-    _row(4, ORDINARY, "Kiến nghị", "Xin sửa đường.", "Lưu đơn"),
-    _row(5, UNCLEAR, "Phản ánh", f"Tố cáo việc {WORDS.name}", *SENT, "15/12/2026"),
+    letter_row(
+        1, ORDINARY, "KN", f"Ông {ORDINARY.name} khiếu nại giá bồi thường.", *SENT, "15/10/2026"
+    ),
+    letter_row(2, DENOUNCER, "Đơn tố cáo", WORDS.name, *ANSWERED),
+    letter_row(3, UNCLEAR, "Khác", WORDS.name),
+    letter_row(4, ORDINARY, "Kiến nghị", "Xin sửa đường.", "Lưu đơn"),
+    letter_row(5, UNCLEAR, "Phản ánh", f"Tố cáo việc {WORDS.name}", *SENT, "15/12/2026"),
 )

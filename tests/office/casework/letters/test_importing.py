@@ -22,16 +22,11 @@ from tests.office.casework.letters.importing_helpers import (
     REGISTER,
     UNCLEAR,
     WORDS,
+    letter_row,
 )
 from tests.office.casework.letters.searching import Somebody, files_of, found, rows_of
 from tests.office.casework.petitions.importing.files import as_csv, as_xlsx
 from tests.office.papers.registers.desk import fill
-
-
-def _row(number: int, who: Somebody, kind: str, summary: str, *course: str) -> tuple:
-    writer = f"{who.name}\nĐịa chỉ: {who.address}"
-    head = number, f"{number}/ĐT", "01/09/2026", writer, who.phone, kind, summary
-    return *head, *course, *[""] * (6 - len(course)), who.id_number
 
 
 def _preview(clerk, content: bytes, name: str = "so.csv") -> str:
@@ -105,7 +100,7 @@ def test_the_preview_asks_about_a_known_letter_with_a_corrected_day(backoffice, 
 
 def test_no_writer_is_stored_in_clear_and_no_denouncer_is_shown(backoffice):
     clerk, folder = backoffice.clerk, backoffice.doors.settings.keys_dir.parent
-    many = [_row(at, DENOUNCER, "TC", f"{WORDS.name} {at}") for at in range(6, 110)]
+    many = [letter_row(at, DENOUNCER, "TC", f"{WORDS.name} {at}") for at in range(6, 110)]
     preview = _preview(clerk, as_xlsx(Sổ=[*REGISTER, *many]), "so.xlsx")
     shown = {}
     for tab in ("ready", "look", "left", "columns"):
