@@ -51,8 +51,12 @@ def select_failed(
     to: SQLColumnExpression[str] = NO_TEXT,
 ) -> Select[*tuple[Any, ...]]:
     """Select failed mails with their matter's id and name. `to` defaults to the person's name."""
-    named = matter.label("matter"), about.label("about"), to.label("recipient")
-    return select(*FAILED["id", "person", "status"], *named).select_from(failed_mails)
+    return select(
+        *FAILED["id", "person", "status"],
+        matter.label("matter"),
+        about.label("about"),
+        to.label("recipient"),
+    ).select_from(failed_mails)
 
 
 def refusal_status(error: UserError | Outcome) -> str:
