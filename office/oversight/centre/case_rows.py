@@ -1,8 +1,4 @@
-"""Describes a case of any kind for a list: its code, title, latest news and page.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A line is its row in
-a list. The wall is the command centre's large screen.
-"""
+"""Describes a case of any kind for a list: its code, title, latest news and page."""
 
 from datetime import date
 from typing import Any, NamedTuple
@@ -35,8 +31,6 @@ MORE: dict[Work, tuple[ColumnElement[Any], ...]] = {
 
 
 class CaseLine(Record, frozen=True):
-    """A case of any kind of work, with the columns of `work_kinds.Shape` and its standing."""
-
     work: str
     id: int
     code: str

@@ -1,8 +1,4 @@
-"""Loads the totals that the communes have shared. One that was not shared never counts as 0.
-
-The totals are counts of sessions, resolutions, petitions and overdue work, which each commune's
-council may choose to send to the province.
-"""
+"""Loads the totals that the communes have shared. One that was not shared never counts as 0."""
 
 from datetime import date
 from typing import NamedTuple
@@ -58,7 +54,6 @@ def has_communes(request: PageRequest) -> bool:
 
 
 def shared_totals(request: PageRequest) -> SharedTotals:
-    """Return a line for each commune, and for each total the values that were shared."""
     year = request.today.year
     shared = {each.code: each for each in fetch_all(request.db, ReceivedTotals, select(totals))}
     lines = [

@@ -1,9 +1,4 @@
-"""Finds the cases that wait for a decision today, worded so that the wall may show them.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. Its step is the
-action that it waits for next. The wall is the command centre's large screen, which shows figures on
-all work.
-"""
+"""Finds the cases that wait for a decision today, worded so that the wall may show them."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -53,7 +48,6 @@ class Decision(NamedTuple):
 
     @property
     def path(self) -> str:
-        """Return the list of exactly these cases."""
         return list_link(self.work, None, Category.OPEN, step=self.step)
 
     def question(self, language: str) -> str:

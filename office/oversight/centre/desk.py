@@ -1,8 +1,7 @@
 """The centre's page: an overview for leaders, or a period's table for preparing a report.
 
-The command centre counts cases: items of any kind of work, such as petitions, letters or tasks.
-Every figure links to the list of the cases that it counts. An unproven case was closed without
-evidence. "Older" cases are overdue, and had their first deadline before the period.
+An unproven case was closed without evidence. "Older" cases are overdue, and had their first
+deadline before the period.
 """
 
 from collections.abc import Iterator
@@ -48,8 +47,6 @@ class Check(NamedTuple):
 
 
 class PeriodTable:
-    """A period's figures beside those that it is compared with."""
-
     def __init__(self, choice: PageScope, period: Period, against: str = "") -> None:
         self.choice, self.period, self.figures = choice, period, choice.figures
         self.say = partial(text, choice.language)
@@ -113,7 +110,6 @@ class PeriodTable:
         return " ".join(sentences)
 
     def _overdue(self, work: Work) -> int:
-        """Return how many of the period's own cases are overdue."""
         query = self.figures.cases(work, self.period, Category.OVERDUE, func.count())
         return self.figures.connection.scalar(query) or 0
 
@@ -123,7 +119,6 @@ class PeriodTable:
         return links.list_link(work, None, Category.OVERDUE, **narrowed)
 
     def _some(self, work: Work, count: int) -> str:
-        """Return a count with the noun of its kind of work."""
         noun = self.say(f"centre.noun_{work}", count=count)
         return f"{format_number(self.choice.language, count)} {noun}"
 
@@ -142,7 +137,6 @@ def page(request: PageRequest) -> Response:
 
 
 def _overview(request: PageRequest) -> Response:
-    """Show what is overdue now, the monthly chart, and the decisions that wait."""
     choice = PageScope(request.db, request)
     overview = count_overview(choice.figures)
     values: dict[str, object] = {

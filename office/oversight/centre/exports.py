@@ -1,8 +1,4 @@
-"""Exports a list of cases, or a period's table of figures, as CSV or XLSX.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case.
-"""
+"""Exports a list of cases, or a period's table of figures, as CSV or XLSX."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
@@ -81,7 +77,6 @@ def export_table(request: PageRequest) -> Response:
 
 
 def _kind(request: PageRequest) -> str:
-    """Return the requested file format, "csv" or "xlsx", or raise NotFound."""
     if (kind := request.query.get("kind", "csv")) not in ("csv", "xlsx"):
         raise NotFound
     return kind

@@ -1,10 +1,4 @@
-"""Counts all kinds of work by one rule, for the desk, lists, wall, report and data API.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A figure is the
-number of cases in one category, such as late. A body is the authority that holds a case, and so is
-responsible for it. A scope is one commune, one body or the whole province. A shape is the set of
-SQL columns that describes one kind of work.
-"""
+"""Counts all kinds of work by one rule, for the desk, lists, wall, report and data API."""
 
 from collections import defaultdict
 from datetime import date
@@ -93,7 +87,6 @@ def _select(
 
 @cached_sql
 def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[*tuple[Any, ...]]:
-    """Select how many cases were due in a period, and how many of them were done on time."""
     query = _select(work, today, scope, period, *_counts(work, today)[:2])
     return query.where(shape_of(work, today).due.between(*period.days))
 
@@ -199,7 +192,6 @@ class Figures:
         return query if category is Category.OVERDUE else query.where(day.is_not(None))
 
     def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:
-        """Return the counts grouped `by` "body" or "commune", the most missed first."""
         result = self._count(work, period, by).items()
         ranked = sorted(result, key=lambda entry: (-entry[1].missed, -entry[1].due, str(entry[0])))
         return {key: count for (key,), count in ranked}

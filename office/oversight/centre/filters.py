@@ -1,8 +1,4 @@
-"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers.
-
-A scope is the part of the work that the command centre counts: that of one commune, of one body (a
-responsible authority), or of the whole province.
-"""
+"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers."""
 
 from sqlalchemy import Connection, select
 
@@ -39,7 +35,6 @@ class PageScope:
 
     @property
     def where(self) -> str:
-        """The scope in words."""
         if self.scope.commune:
             return self.places[self.scope.commune].title
         return self.scope.body or text(self.language, "centre.province")

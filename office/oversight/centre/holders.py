@@ -1,8 +1,4 @@
-"""Finds which body held a case at the end of a past period, from the change log.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body holds a case
-while it is the authority responsible for it. A hand-over is a change of that body.
-"""
+"""Finds which body held a case at the end of a past period, from the change log."""
 
 from collections.abc import Sequence
 from datetime import date

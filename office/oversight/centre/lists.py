@@ -1,9 +1,4 @@
-"""Lists the cases that one of the command centre's figures counts, under that figure.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. The filter `step` is the action that a case waits for, and
-`word` is its reporter's verdict: a rating, or reopening it.
-"""
+"""Lists the cases that one of the command centre's figures counts, under that figure."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -96,7 +91,6 @@ def about(chosen: Selection) -> Iterator[str]:
 
 
 def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
-    """Return the values and labels that the filters for body, commune and step offer."""
     choice, rows = chosen.choice, list[Any]()
     for work in chosen.works:
         body, commune = chosen.body(work), shape_of(work, choice.today).commune
@@ -122,7 +116,6 @@ def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
 
 
 def _label(chosen: Selection, name: str, raw_value: str) -> str:
-    """Return the value of a filter in words."""
     t = partial(text, chosen.choice.language)
     if raw_value == NONE:
         return t(f"centre.without_{name}")

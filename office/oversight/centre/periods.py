@@ -1,7 +1,4 @@
-"""The period that is counted, and the scope: a commune, a body or the whole province.
-
-A body is an authority that is responsible for some of the counted work.
-"""
+"""The period that is counted, and the scope: a commune, a body or the whole province."""
 
 import re
 from datetime import date, timedelta
@@ -37,7 +34,6 @@ class Period(NamedTuple):
 
     @property
     def days(self) -> tuple[date, date]:
-        """Return its first and its last day."""
         after = self.moved(1)
         return date(self.year, self.month, 1), date(after.year, after.month, 1) - timedelta(days=1)
 
@@ -91,7 +87,6 @@ def parse_period(raw_value: str, today: date) -> Period:
 
 
 def parse_scope(raw_value: str) -> Scope:
-    """Parse a scope, or refuse it."""
     kind, _, name = raw_value.partition(":")
     scope = Scope(commune=parse_id(name)) if kind == "commune" else Scope(body=name)
     if str(scope) != raw_value or "\0" in raw_value:

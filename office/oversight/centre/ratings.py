@@ -1,8 +1,4 @@
-"""Counts the reporters' ratings of each body. A body with few ratings gets no rank.
-
-A reporter is a citizen who sent feedback, and who may rate its handling with one to five stars or
-reopen it. A body is the authority that handled it.
-"""
+"""Counts the reporters' ratings of each body. A body with few ratings gets no rank."""
 
 from sqlalchemy import ColumnElement, func, literal_column
 from starlette.responses import Response

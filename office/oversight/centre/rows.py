@@ -1,9 +1,4 @@
-"""Loads the lines of a list of cases.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. A shape is the set of SQL columns that describes one kind
-of work.
-"""
+"""Loads the lines of a list of cases."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date

@@ -1,9 +1,7 @@
 """The kinds of work, the classes into which their cases fall, and what a count may claim.
 
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. The four classes of a due case are on time, unproven
-(closed without evidence), late and missed (open after its first deadline). Whether a case is
-overdue is another question, which its own module answers by the deadline that runs now.
+Whether a case is overdue is another question, which its own module answers by the deadline that
+runs now.
 """
 
 from collections.abc import Iterable
@@ -61,7 +59,6 @@ class Count(NamedTuple):
 
     @property
     def classes(self) -> tuple[int, int, int, int]:
-        """The four figures into which the due cases are divided."""
         return self.on_time, self.unproven, self.late, self.missed
 
     @property
@@ -122,8 +119,6 @@ class Handover(NamedTuple):
 
 
 class Month(NamedTuple):
-    """How many cases came in and how many were finished."""
-
     year: int
     month: int
     received: int

@@ -1,8 +1,7 @@
 """Selects the cases that a list's URL names, in the order that it asks for.
 
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. `held` is the period at whose end each case's body is
-taken. The filter `step` is the action that a case waits for, and `word` is its reporter's verdict.
+`held` is the period at whose end each case's body is taken. The filter `step` is the action that a
+case waits for, and `word` is its reporter's verdict.
 """
 
 from collections.abc import Mapping, Sequence
@@ -68,11 +67,9 @@ class Selection:
         return link(path, **basic | narrowed | held | changed)
 
     def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
-        """Select columns from one kind's cases, without the list's filters."""
         return self.figures.cases(work, self.period, self.category, *what, held=self.held)
 
     def filtered(self, work: Work, *what: Any) -> Select[Any]:
-        """Select columns from one kind's cases that pass the list's filters."""
         return self.unfiltered(work, *what).where(*self._conditions[work].values())
 
     def whole(self) -> int:
@@ -118,7 +115,6 @@ class Selection:
         return [found[work, id] for work, id in page if (work, id) in found]
 
     def body(self, work: Work) -> ColumnElement[str]:
-        """Return the body under which this list has a case."""
         return self.figures.body(work, self.held, self.category)
 
     def _days(self, work: Work) -> ColumnElement[int]:
@@ -143,7 +139,6 @@ class Selection:
         return self.filtered(work, *(column.label(name) for name, column in columns.items()))
 
     def _condition(self, work: Work, name: str, raw_value: str) -> ColumnElement[bool]:
-        """Return the SQL condition of a filter, or refuse its value."""
         shape = shape_of(work, self.choice.today)
         if name == "body" and "\0" not in raw_value:
             return self.body(work) == ("" if raw_value == NONE else raw_value)

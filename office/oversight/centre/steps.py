@@ -1,9 +1,7 @@
 """The next step that each case waits for, in SQL, so that lists filter and count by it.
 
-A case is one item of any kind of work, such as a petition, a letter or a task. A step is the action
-that it needs next, such as "remind". `refer` and `extend` are decisions on a request for more time,
-and `prove` is supplying the evidence that a closed case was done. A shape is the set of SQL columns
-that describes one kind of work.
+`refer` and `extend` are decisions on a request for more time, and `prove` is supplying the evidence
+that a closed case was done.
 """
 
 from datetime import date, timedelta

@@ -1,9 +1,8 @@
 """Maps each kind of work to the same SQL columns. All differences between the modules are here.
 
-A case is one item of any kind of work, such as a petition, a letter or a task. Its `body` is the
-authority responsible for it. It is `proven` if there is evidence that it was done, and `extended`
-if it was given more time. `stopped_on` is the day on which its deadline's clock was stopped, and
-`counted` says whether it enters the figures at all.
+Its `body` is the authority responsible for it. It is `proven` if there is evidence that it was
+done, and `extended` if it was given more time. `stopped_on` is the day on which its deadline's
+clock was stopped, and `counted` says whether it enters the figures at all.
 """
 
 from datetime import date

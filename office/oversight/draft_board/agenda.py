@@ -1,8 +1,7 @@
 """Puts a session's agenda items on the board of drafts, and the board's drafts on an agenda.
 
-The board tracks each draft resolution or report on its way to a session. A matter describes an
-agenda item that is wanted. The imported programme is an agenda that was read from a file, which may
-name each item's drafting body and committee.
+The imported programme is an agenda that was read from a file, which may name each item's drafting
+body and committee.
 """
 
 from collections.abc import Collection
@@ -93,7 +92,6 @@ def offered_items(connection: Connection, session: int, meeting: Meeting) -> lis
 
 
 def _is_resolution(item: Item) -> bool:
-    """Return whether an item is about exactly one draft resolution."""
     is_named = item.kind is ItemKind.DRAFT_RESOLUTION or says(RESOLUTION, item.title)
     return is_named and item.kind in _DRAFT_KINDS and has_one_draft(item)
 
@@ -184,6 +182,5 @@ def put_on_agenda(request: PageRequest, id: int, session: int) -> None:
 
 
 def take_off_agenda(request: PageRequest, draft: BoardDraft, reason: str) -> None:
-    """Remove the item that a draft had in its session."""
     with suppress(UserError):  # the session has opened, or this user has no role in it
         Agenda.of(request, draft.row.session_of_item).remove(draft.subject, reason)

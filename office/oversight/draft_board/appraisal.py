@@ -1,8 +1,7 @@
 """Shows a draft's papers to its committee, and the committee's appraisal to the drafting body.
 
-Each gets them on the page of its task. The appraisal is the committee's report on the draft, a
-document of the kind VERIFICATION. A task's subject, which says what it is about, ends in the
-draft's id and the duty: handing in the file, or appraising it.
+A task's subject, which says what it is about, ends in the draft's id and the duty: handing in the
+file, or appraising it.
 """
 
 from sqlalchemy import select
@@ -62,7 +61,6 @@ def load_section(request: PageRequest, subject: str) -> list[tuple[str, VersionD
 
 
 def send_document(request: PageRequest) -> Response:
-    """Send the PDF of a document that the user's task gives them."""
     _, version = or_404(_load_documents(request).get(parse_id(request.path["document"])))
     assert version.pdf is not None  # only versions with a ready rendition are handed out
     return send_outbound(request, version.pdf, version.title)

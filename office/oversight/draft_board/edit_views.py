@@ -1,9 +1,4 @@
-"""The forms of a draft: registering, correcting, deciding, postponing and withdrawing.
-
-The board tracks each draft resolution or report on its way to a session. A draft's place is its
-session and agenda item, written `session:item`. A proposal is a planned resolution's entry in the
-library of acts, which has no number yet.
-"""
+"""The forms of a draft: registering, correcting, deciding, postponing and withdrawing."""
 
 from contextlib import suppress
 from typing import Any
@@ -55,7 +50,6 @@ FORMS: dict[str, type[DatedForm]] = {
 
 
 def possible_actions(draft: BoardDraft) -> list[str]:
-    """Return the names of the actions that a draft's state allows."""
     row = draft.row
     if row.state in (DraftState.REFUSED, DraftState.WITHDRAWN):
         return ["restore"] if draft.title else []
@@ -71,7 +65,6 @@ def possible_actions(draft: BoardDraft) -> list[str]:
 
 
 def edit(request: PageRequest) -> Response:
-    """Register a draft, or correct one."""
     id, refusal = parse_id(request.path.get("id", "")), None
     places = _place_choices(request, id)
     moved: list[BoardDraft] = []  # as it was in the session that it leaves
@@ -121,16 +114,12 @@ def edit(request: PageRequest) -> Response:
 
 
 def _form_values(draft: BoardDraft) -> dict[str, Any]:
-    """Return a stored draft's values for its form."""
     row = draft.row
     place = f"{row.session}:{row.item}" if row.session else ""
     return row.as_dict() | {"title": draft.title, "place": place}
 
 
 def _initial_values(connection: Connection, request: PageRequest) -> dict[str, Any]:
-    """Return a new draft's form values, from the session or library proposal that the
-    query names.
-    """
     session = parse_id(request.query.get("session", ""))
     values = {"place": f"{session}:" if session else "", "registered_on": request.today}
     proposal = parse_id(request.query.get("proposal", ""))
@@ -144,9 +133,6 @@ def _initial_values(connection: Connection, request: PageRequest) -> dict[str, A
 
 
 def _place_choices(request: PageRequest, id: int) -> dict[str, str]:
-    """Return the form's choices: each coming session, and each of its items that a
-    draft could be.
-    """
     sessions, language, places = request.site.sessions, request.user.language, {}
     row = get_draft(request.db, id).row if id else None
     numbers = coming_sessions(sessions.schedule())[:MAX_SESSIONS]
@@ -190,7 +176,6 @@ def _state_fingerprint(draft: BoardDraft) -> str:
 
 
 def act(request: PageRequest) -> Response:
-    """Show or submit the form of the action that the address ends with."""
     action, id = request.user.path.rpartition("/")[2], parse_id(request.path["id"])
     changed: list[BoardDraft] = []  # as it was before; stays empty if the form is a repeat
     refusal = None

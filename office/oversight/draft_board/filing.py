@@ -1,8 +1,7 @@
 """Files the papers that bodies hand in for a draft, and copies them when it changes session.
 
-A dossier is the documents filed under one agenda item. A duty is what a body owes for a draft:
-advice on its registration, its file of papers, or the committee's appraisal. A report here is a
-body's answer to such a task, with the papers attached. It counts once the office has accepted it.
+A report here is a body's answer to such a task, with the papers attached. It counts once the office
+has accepted it.
 """
 
 import io

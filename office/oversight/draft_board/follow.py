@@ -1,9 +1,4 @@
-"""Keeps each draft's tasks and dossier in step with its session. Every step is safe to repeat.
-
-A duty is what a body owes for a draft: advice on its registration, its file of papers, or the
-committee's appraisal. Each is given as a task, whose lead is the body in charge. A dossier is the
-documents filed under one agenda item. An outline is a session's dates and stage.
-"""
+"""Keeps each draft's tasks and dossier in step with its session. Every step is safe to repeat."""
 
 from datetime import timedelta
 
@@ -43,7 +38,6 @@ from office.sessions.documents.pipeline.erasure import HUB
 
 
 def follow_session(tx: Change, session: int, outline: Outline) -> None:
-    """Bring the tasks and dossiers of a session's open drafts up to date."""
     dues = load_dues(tx.connection, outline)
     for draft in load_drafts(tx.connection, IS_OPEN & (drafts.c.session == session)):
         if outline.deleted:
@@ -142,7 +136,6 @@ def follow_soon(connection: Connection) -> None:
 
 
 def _follow(job: Job) -> None:
-    """Follow every session that has open drafts."""
     query = select(drafts.c.session).where(IS_OPEN, drafts.c.session.is_not(None)).distinct()
     with job.office.connect() as connection:
         sessions = connection.scalars(query).all()

@@ -10,10 +10,7 @@ DECISIONS = {name: f"draft_board.decision_{name}" for name in ("approved", "refu
 
 
 class PastDayField(DateField):
-    """A date that may be today, but not later."""
-
     def post_validate(self, form: DatedForm, validation_stopped: bool) -> None:  # type: ignore[override]
-        """Refuse a day after the form's `today`, unless validation has already stopped."""
         if not validation_stopped and self.data > form.today:
             raise Invalid(self, "draft_board.day_future")
 

@@ -1,9 +1,4 @@
-"""What the board does when other parts of the office change, and what it adds to their pages.
-
-The board tracks each draft resolution or report on its way to a session. A proposal is a planned
-resolution's entry in the library of acts, which has no number yet. A notice is the Standing
-Committee's paper that assigns a committee to each draft.
-"""
+"""What the board does when other parts of the office change, and what it adds to their pages."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence

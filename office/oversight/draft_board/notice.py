@@ -1,8 +1,7 @@
 """The Standing Committee's notice that assigns a committee to appraise each draft.
 
 Drafts that come later get a further notice. A notice's subject is its key in the register of
-outgoing papers, such as `appraisers:12-3` for the third of session 12. An edition is one submitted
-or issued text of it.
+outgoing papers, such as `appraisers:12-3` for the third of session 12.
 """
 
 from collections.abc import Iterable
@@ -135,7 +134,6 @@ def any_outdated(request: PageRequest, editions: Iterable[Edition]) -> bool:
 
 
 def _line(draft: BoardDraft) -> str:
-    """Return a draft's row in the notice's table: its name, drafting body and committee."""
     return CELLS.join(map(_cell, (draft.name, draft.row.submitter, draft.row.committee)))
 
 

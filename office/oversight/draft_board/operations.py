@@ -1,9 +1,7 @@
 """Registers, decides, assigns, moves and withdraws a draft. The caller checks the rights.
 
 Registering announces a planned draft; a normative one then needs the legal committee's advice and
-the Standing Committee's decision. Assigning names the committee that appraises it. A duty is what a
-body owes for a draft: advice on its registration, its file of papers, or the committee's appraisal.
-A proposal is a planned resolution's entry in the library of acts, which has no number yet.
+the Standing Committee's decision. Assigning names the committee that appraises it.
 """
 
 from collections.abc import Mapping
@@ -41,7 +39,6 @@ UNASSIGNED = {"notice": None, "assigned_by": "", "to_ask": False}
 
 
 def list_proposals(connection: Connection) -> dict[int, str]:
-    """Return the titles of the library's proposals."""
     query = select(*entered.c["id", "title"]).filter_by(notation="", file_name="")
     return {row.id: row.title for row in connection.execute(query.order_by(entered.c.id))}
 
@@ -94,7 +91,6 @@ def correct(tx: Change, draft: BoardDraft, typed: Mapping[str, Any]) -> None:
 
 
 def ask(tx: Change, draft: BoardDraft, duty: Duty, lead: Body, due: date) -> None:
-    """Give a body the task for one of a draft's duties."""
     title = say(f"draft_board.task_{duty}", name=draft.name)
     quote = say(f"draft_board.task_{duty}_about")
     origin = request_origin(draft.key(duty), draft.name, draft.path, quote)
@@ -117,7 +113,6 @@ def _ask_advice(tx: Change, id: int) -> None:
 
 
 def decide(tx: Change, draft: BoardDraft, *, approved: bool, day: date, paper: str) -> None:
-    """Record the Standing Committee's decision on a registration."""
     state = DraftState.OPEN if approved else DraftState.REFUSED
     tx.update(
         drafts, draft.row.id, approved=approved, state=state, decided_on=day, decided_by=paper
@@ -181,7 +176,6 @@ def restore(tx: Change, draft: BoardDraft) -> None:
 
 
 def _refuse_adopted(connection: Connection, draft: BoardDraft) -> None:
-    """Raise UserError if the council has already adopted the draft."""
     if draft.row.session is None:
         return
     resolution = find_resolution(connection, draft.row.session, draft.row.item)

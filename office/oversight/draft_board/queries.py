@@ -1,9 +1,6 @@
 """Loads drafts with their tasks and dossiers, and says what each needs next.
 
-The board tracks each draft resolution or report on its way to a session. A duty is what a body owes
-for a draft: advice on its registration, its file of papers, or the committee's appraisal. A request
-is the task that asks for it. A dossier is the documents filed under one agenda item. A proposal is
-a planned resolution's entry in the library of acts, which has no number yet.
+A request is the task that asks for it.
 """
 
 from collections.abc import Collection
@@ -75,7 +72,6 @@ class StoredDraft(Record, frozen=True):
 
     @property
     def session_of_item(self) -> int:
-        """The session of a draft that is on an agenda."""
         assert self.session is not None  # only a draft in a session can have an item
         return self.session
 
@@ -250,7 +246,6 @@ def load_waiting(connection: Connection, schedule: Schedule, session: int) -> li
 
 
 def list_committees(connection: Connection, today: date) -> list[str]:
-    """Return the names of the committees that exist today."""
     in_force = unit.c.last_day.is_(None) | (unit.c.last_day >= today)
     query = select(unit.c.name).filter_by(kind="committee").where(in_force)
     return list(connection.scalars(query.order_by(unit.c.name_order)))

@@ -1,8 +1,4 @@
-"""Finds the drafts whose text has changed since their committee appraised them.
-
-To appraise a draft is to examine it and report to the council. A rendition is the PDF and the page
-pictures made from one uploaded file.
-"""
+"""Finds the drafts whose text has changed since their committee appraised them."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -24,8 +20,6 @@ from office.sessions.documents.tables import documents, renditions, versions
 
 
 class TextVersion(Record, frozen=True):
-    """A version of a draft or of an appraisal report."""
-
     id: int
     document: int
     number: int

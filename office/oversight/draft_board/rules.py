@@ -1,9 +1,4 @@
-"""The kinds of draft, what each owes, and how its files are named in a dossier.
-
-A normative draft is a resolution that makes law. A draft's file is the set of papers that its
-drafting body hands in, and its appraisal is a committee's report on it. A dossier is the documents
-filed under one agenda item.
-"""
+"""The kinds of draft, what each owes, and how its files are named in a dossier."""
 
 import re
 from collections.abc import Sequence

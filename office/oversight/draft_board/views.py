@@ -1,9 +1,4 @@
-"""The board of a session or of all open drafts, and the page of one draft.
-
-The board tracks each draft resolution or report on its way to a session. A draft's step is what it
-needs next. To assign a draft is to name the committee that appraises it, which the Standing
-Committee does in a notice.
-"""
+"""The board of a session or of all open drafts, and the page of one draft."""
 
 from typing import Any
 
@@ -54,7 +49,6 @@ RECENTLY_STOPPED = 20
 
 
 def board(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the board of one session's drafts."""
     context = get_session(request)
     number, meeting = context.number, context.meeting
     outline = request.site.sessions.outlines().get(number)
@@ -164,7 +158,6 @@ def assign_on_paper(request: PageRequest) -> Response:
 
 
 def show(request: PageRequest) -> Response:
-    """Show the page of one draft."""
     sessions = request.site.sessions
     draft = get_draft(request.db, parse_id(request.path["id"]))
     row, session = draft.row, draft.row.session or 0

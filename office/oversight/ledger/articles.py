@@ -1,8 +1,4 @@
-"""Finds the clauses of a resolution that repeat a promise, so that no task is given twice.
-
-A promise is one that a body (agency) made during questioning. A passage is a piece of text from
-which a clerk can give tasks.
-"""
+"""Finds the clauses of a resolution that repeat a promise, so that no task is given twice."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, select

@@ -1,9 +1,6 @@
 """Lists threads: those of questions and promises, and petitions that have tasks or feedback.
 
-A thread is one matter, followed from petition through question, promise and resolution to tasks.
-Each of those is a step. A spoken thread has a question or a promise, and a lone one has neither.
-`unheard` includes the questions that were handed in but not asked in the hall. A verdict says
-whether a promise was kept.
+`unheard` includes the questions that were handed in but not asked in the hall.
 """
 
 from typing import NamedTuple
@@ -39,7 +36,6 @@ _DISPUTED = (
 
 
 def _having_tasks(*which: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Match the petitions with such a task, for themselves or for a merged one."""
     query = select(work.PETITION).where(work.OF_PETITIONS, *which)
     return petitions.c.id.in_(select(HEAD).where(petitions.c.id.in_(query)).correlate(None))
 
@@ -129,14 +125,12 @@ def _list_links(connection: Connection, wanted: ThreadFilter, confirmed: int) ->
 
 
 def _is_wanted(thread: Thread, wanted: ThreadFilter) -> bool:
-    """Return whether a question's or promise's thread passes the filters by session and field."""
     session = (thread.question or thread.promises[0]).session
     fields = {"", *(row.field for row in thread.petitions)}
     return wanted.session in (0, session) and wanted.field in fields
 
 
 def _chosen(wanted: ThreadFilter) -> ColumnElement[bool]:
-    """Match the counted petitions that pass the filters by session and field."""
     session = petitions.c.session == wanted.session if wanted.session else true()
     return COUNTED & session & (petitions.c.field == wanted.field if wanted.field else true())
 

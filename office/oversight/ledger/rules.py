@@ -1,8 +1,6 @@
 """The verdict on a promise, and how far a thread has really come.
 
-A thread is one matter, followed from petition through question, promise and resolution to tasks.
-The last step is what the voters say: a `word`, which is done or not done. A verdict says whether a
-promise was kept.
+The last step is what the voters say: a `word`, which is done or not done.
 """
 
 from collections import Counter
@@ -33,8 +31,6 @@ class Mark(StrEnum):
 
 
 class Rank(IntEnum):
-    """The groups in which threads are listed, from the top."""
-
     DISPUTED = 0
     FOLLOWED = 1  # something was promised, or a delegate took a petition up
     PETITION = 2
@@ -107,12 +103,10 @@ def kept_on(tasks: Sequence[JudgedTask]) -> date | None:
 
 
 def _last_report(tasks: Sequence[JudgedTask]) -> date:
-    """Return the day on which the last of these tasks was done or handed in."""
     return max(day for task in tasks if (day := task.done or task.handed_in_on))
 
 
 def _reason(tasks: Sequence[JudgedTask]) -> Reason:
-    """Return the first `Reason` that applies to a promise's tasks."""
     if not tasks:
         return Reason.NO_TASK
     if any(task.status == Status.NOT_IMPLEMENTED for task in tasks):
@@ -133,8 +127,6 @@ def count_verdicts(judgements: Iterable[Judgement]) -> dict[Verdict, int]:
 
 
 class ThreadPetition(Record, frozen=True):
-    """The columns of a petition that a thread shows."""
-
     id: int
     code: str
     text: str
@@ -276,7 +268,6 @@ class Thread(Struct):
         return max(day for day in days if isinstance(day, date))
 
     def saying(self, confirmation: str) -> list[ThreadPetition]:
-        """Return the petitions that have this confirmation."""
         return [row for row in self.petitions if row.confirmation == confirmation]
 
     def tasks_of(self, promise: Promise) -> list[Work]:
@@ -332,7 +323,6 @@ def is_over(thread: Thread) -> bool:
 
 
 def rank(thread: Thread) -> Rank:
-    """Return the group in which a thread is listed."""
     if thread.disputed or any(work.disputed for work in thread.tasks):
         return Rank.DISPUTED
     if is_over(thread):

@@ -1,7 +1,6 @@
 """Loads what agencies report and what voters say about some threads, to show side by side.
 
-A thread is one matter, followed from petition through question, promise and resolution to tasks. A
-voice is a commune's reply on whether a petition is done.
+A voice is a commune's reply on whether a petition is done.
 """
 
 from collections import defaultdict

@@ -1,7 +1,4 @@
-"""Registers the ledger's pages, and lists what is still owed at the end of a term.
-
-A thread is one matter, followed from petition through question, promise and resolution to tasks.
-"""
+"""Registers the ledger's pages, and lists what is still owed at the end of a term."""
 
 from typing import NamedTuple
 

@@ -163,5 +163,4 @@ def _same(link: Link) -> ColumnElement[bool]:
 
 
 def count_waiting(connection: Connection) -> int:
-    """Count the proposed links on which nobody has decided."""
     return connection.scalar(select(func.count()).select_from(WAITING.subquery())) or 0

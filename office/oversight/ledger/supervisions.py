@@ -1,8 +1,4 @@
-"""Reads supervisions with their resolution, conclusion and tasks.
-
-A supervision is the council's inquiry into a topic. Its conclusion is the paper that it issues,
-from which tasks are given.
-"""
+"""Reads supervisions with their resolution, conclusion and tasks."""
 
 from collections import defaultdict
 from datetime import date
@@ -23,8 +19,6 @@ CONCLUDED = (papers.c.kind == Kind.CONCLUSION) & papers.c.day.is_not(None)
 
 
 class SupervisionWithConclusion(Supervision, frozen=True):
-    """A supervision with the number, day and text of its conclusion, which are None until issue."""
-
     notation: str | None
     day: date | None
     fixed: str | None

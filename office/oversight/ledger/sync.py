@@ -1,8 +1,7 @@
 """Copies questions and promises from the journals, so that no page has to open a session.
 
-A journal is a session's log of events, and its head is the last event's number. `watched` notes how
-far each was copied. A proposal is a suggested link from a question to a petition, or from a promise
-to a resolution's article.
+`watched` notes how far each was copied. A proposal is a suggested link from a question to a
+petition, or from a promise to a resolution's article.
 """
 
 from collections.abc import Iterator
@@ -113,7 +112,6 @@ def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: 
 
 
 def _questions(session: int, export: Export) -> Iterator[Values]:
-    """Yield the rows of a session's public questions."""
     names = {person.id: person.name for person in export.people}
     began = {speech.request: speech.started_at for speech in export.speeches}
     groups = {None, *(group.id for group in export.issue_groups)}  # without those of a secret item
@@ -138,7 +136,6 @@ def _questions(session: int, export: Export) -> Iterator[Values]:
 
 
 def _promises(session: int, export: Export) -> Iterator[Values]:
-    """Yield the rows of a session's public promises."""
     for promise in export.promises:
         yield {
             "id": f"{session}:{promise.id}",
@@ -181,7 +178,6 @@ def propose(office: Engine) -> None:
 
 
 def _save_progress(connection: Connection, session: int, **values: object) -> None:
-    """Insert or update a session's row in `watched`."""
     if not connection.execute(watched.update().filter_by(id=session).values(values)).rowcount:
         connection.execute(watched.insert().values(id=session, proposed="", **values))
 

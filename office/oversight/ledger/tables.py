@@ -2,9 +2,7 @@
 
 A question or promise is named `session:id`. The copy is not logged, so that it can be erased.
 
-A journal is a session's log of events. A link ties a question to a petition, or a promise to a
-resolution's article. A proposal is a link that the program suggests. `watched` notes how far each
-journal has been copied.
+`watched` notes how far each journal has been copied.
 """
 
 from datetime import date
@@ -47,8 +45,6 @@ words = Table(
 
 
 class TaskFeedback(Record, frozen=True):
-    """What the voters of one place say about a task."""
-
     stored_in = words
 
     id: int
@@ -84,8 +80,6 @@ questions = Table(
 
 
 class AskedQuestion(Record, frozen=True):
-    """A question of a questioning session, as copied from the journal."""
-
     stored_in = questions
 
     id: str
@@ -112,8 +106,6 @@ promises = Table(
 
 
 class Promise(Record, frozen=True):
-    """A promise that was made in a questioning session."""
-
     stored_in = promises
 
     id: str

@@ -1,10 +1,4 @@
-"""Connects the ledger to tasks: promises as their source, and the threads that led to one.
-
-The ledger is the office's copy of the public questions and promises of each session. A thread is
-one matter, followed from petition through question, promise and resolution to tasks. A subject is
-the key of what a task was given for, such as `petition:12`. A passage is a piece of text from which
-a clerk can give tasks.
-"""
+"""Connects the ledger to tasks: promises as their source, and the threads that led to one."""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -60,7 +54,6 @@ def promise_passages(connection: Connection, key: str, actor: Actor | None) -> l
 
 
 def _passage(promise: Promise) -> Passage:
-    """Describe a promise as a source of tasks."""
     origin = Origin(
         source=Source.PROMISE,
         subject=f"promise:{promise.id}",

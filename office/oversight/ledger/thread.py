@@ -3,9 +3,7 @@
 The caller checks that its visitor may read petitions. Nothing here comes from a closed sitting or
 is a state secret.
 
-A thread is one matter, followed from petition through question, promise and resolution to tasks. A
-head is a petition into which others may have been merged. A subject is the key of what a task was
-given for, such as `petition:12`.
+A head is a petition into which others may have been merged.
 """
 
 from collections import defaultdict
@@ -104,7 +102,6 @@ def _families(connection: Connection, heads: Collection[int]) -> dict[int, list[
 
 
 def _add_petitions(connection: Connection, result: dict[str, Thread]) -> None:
-    """Add to each question's thread the petitions that are linked to it."""
     tied = select(links.c.spoken, HEAD.label("head")).join_from(links, petitions)
     pairs = connection.execute(tied.where(links.c.agreed).distinct().order_by("head")).all()
     families = _families(connection, {pair.head for pair in pairs})
@@ -113,7 +110,6 @@ def _add_petitions(connection: Connection, result: dict[str, Thread]) -> None:
 
 
 def _add_articles(connection: Connection, of_promise: dict[str, Thread]) -> None:
-    """Add to each promise's thread the articles that are linked to it."""
     standing = {row.key: row for row in fetch_all(connection, SubmittedResolution, OPEN)}
     tied = select(links).where(links.c.agreed, links.c.petition.is_(None)).order_by(links.c.id)
     for link in connection.execute(tied):
@@ -123,5 +119,4 @@ def _add_articles(connection: Connection, of_promise: dict[str, Thread]) -> None
 
 
 def list_promises(connection: Connection, session: int | None) -> list[Promise]:
-    """Return the promises that were made in public in one session."""
     return fetch_all(connection, Promise, select(promises).filter_by(session=session))

@@ -1,7 +1,4 @@
-"""Loads promises with their verdicts, and puts a verdict into words.
-
-A verdict says whether a promise made during questioning was kept, judged by its tasks.
-"""
+"""Loads promises with their verdicts, and puts a verdict into words."""
 
 from collections import defaultdict
 from datetime import date
@@ -61,7 +58,6 @@ def session_names(request: PageRequest) -> dict[int, str]:
 
 
 def verdict_counts(connection: Connection, today: date) -> dict[Verdict, int]:
-    """Count all promises by their verdict."""
     return count_verdicts(judged.judgement for judged in judged_promises(connection, today))
 
 

@@ -1,9 +1,4 @@
-"""The pages for the overview of all threads, for one thread, and for the proposed links.
-
-A thread is one matter, followed from petition through question, promise and resolution to tasks. A
-link ties a question to a petition, or a promise to a resolution's article. A petition or task is
-disputed if it counts as done and voters deny that.
-"""
+"""The pages for the overview of all threads, for one thread, and for the proposed links."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -109,8 +104,6 @@ def proposals_page(request: PageRequest, error: UserError | None = None) -> Resp
 def form_handler(
     page: Callable[[PageRequest, UserError], Response],
 ) -> Callable[[PageRequest], Response]:
-    """Return the handler of a page's forms, which leads back to that page."""
-
     def act(request: PageRequest) -> Response:
         try:
             return request.redirect(_address(request, **operations.act(request)))

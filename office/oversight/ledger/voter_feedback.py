@@ -1,7 +1,6 @@
 """Records what voters say about a task, and returns a task that they deny to its body.
 
-The body is the agency that has the task. A place is where the voters live, and its `word` is done
-or not done. A task is disputed if it counts as done and voters deny that.
+A place is where the voters live, and its `word` is done or not done.
 """
 
 from hub.catalogue import text

@@ -1,7 +1,6 @@
 """Loads tasks for the ledger, with their agencies' reports and what voters say of them.
 
-A subject is the key of what a task was given for, such as `petition:12`. `words` holds each place's
-feedback, whose `word` is done or not done.
+`words` holds each place's feedback, whose `word` is done or not done.
 """
 
 from collections import defaultdict

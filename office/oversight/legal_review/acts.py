@@ -1,7 +1,6 @@
 """Selects the acts of other bodies that this council reviews, and counts their warnings.
 
-`entered` holds the acts that were typed or imported into the library. A warning comes from the
-automatic check of an act's text, for example that it cites a repealed act.
+`entered` holds the acts that were typed or imported into the library.
 """
 
 import logging

@@ -1,9 +1,7 @@
 """Takes an unresolved finding to the Standing Committee's meeting and to the council's session.
 
-A finding is a reviewing body's verdict on whether another body's act is lawful. It is escalated if
-the issuer's answer is overdue or unsatisfactory. A matter describes an agenda item that is wanted,
-and a placement is where it stands on an agenda. A subject is the key that links the two, such as
-`legal-finding:12`. The submission is the paper that puts the finding before the council.
+It is escalated if the issuer's answer is overdue or unsatisfactory. The submission is the paper
+that puts the finding before the council.
 """
 
 from collections.abc import Iterable, Sequence
@@ -58,7 +56,6 @@ class NextMeeting(NamedTuple):
 
 
 def _matter(finding: Finding, *, is_council: bool) -> Matter:
-    """Describe a finding's agenda item, for the council or else for the Standing Committee."""
     subject = finding.council_subject if is_council else finding.subject
     kind = ItemKind.SUBMISSION if is_council else ItemKind.OTHER
     return Matter(subject, say("agenda_item", act=cite(finding.act)), kind, minutes=MINUTES)
@@ -138,13 +135,11 @@ def obsolete_items(connection: Connection, request: PageRequest) -> list[tuple[F
 def obsolete_items_of(
     connection: Connection, request: PageRequest, finding: Finding
 ) -> list[Placement]:
-    """Return one finding's items in coming meetings that it no longer needs."""
     found = obsolete_items(connection, request)
     return [placed for other, placed in found if other.row.id == finding.row.id]
 
 
 def take_off_agenda(request: PageRequest, session: int, finding: Finding) -> None:
-    """Remove a finding's obsolete items from one meeting's agenda."""
     obsolete = obsolete_items_of(request.db, request, finding)
     for placed in obsolete:
         if placed.session == session:

@@ -1,9 +1,4 @@
-"""Adds an incoming document's file to the library, and erases the act if that proves secret.
-
-An incoming document is a paper that the office has received and registered. A subject is the key of
-a row, such as `document:12`. A finding is a reviewing body's verdict on whether another body's act
-is lawful.
-"""
+"""Adds an incoming document's file to the library, and erases the act if that proves secret."""
 
 from collections.abc import Collection
 from io import BytesIO
@@ -42,13 +37,11 @@ from office.sessions.documents.pipeline.traces import NO_NAME
 
 
 def _files_of(paper: int) -> Select[Any]:
-    """Select the attachments of the incoming document with this id, except removed ones."""
     attached = {"table_name": incoming.name, "row_id": str(paper), "removed_at": None}
     return select(attachments).filter_by(**attached).order_by(attachments.c.id)
 
 
 def _origin(attachment: int) -> str:
-    """Return the key under which the library's import queue knows an attachment."""
     return f"attachment {attachment}"
 
 

@@ -1,9 +1,4 @@
-"""Records and ends a finding, and gives the issuer its task when the paper is issued.
-
-A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
-body that made the act, and must answer a finding of unlawfulness. A unit is a body in the office's
-list.
-"""
+"""Records and ends a finding, and gives the issuer its task when the paper is issued."""
 
 from collections.abc import Mapping
 from datetime import date

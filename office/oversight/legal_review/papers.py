@@ -1,8 +1,6 @@
 """Writes a finding's paper and its submission to the council, and acts when they are issued.
 
-A finding is a reviewing body's verdict on whether another body's act is lawful. Its paper goes to
-the act's issuer. The submission asks the council to annul or suspend the act. A paper's subject is
-the key of what it is about, such as `legal-finding:12`.
+Its paper goes to the act's issuer. The submission asks the council to annul or suspend the act.
 """
 
 from collections.abc import Collection

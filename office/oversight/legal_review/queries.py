@@ -1,9 +1,6 @@
 """Loads findings with their act, paper and the issuer's answer.
 
-A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
-body that made the act. A subject is the key by which papers, tasks and agenda items refer to a
-finding, such as `legal-finding:12`. An edition is one submitted or issued text of a paper. The
-submission puts the finding before the council.
+The submission puts the finding before the council.
 """
 
 from dataclasses import dataclass
@@ -51,8 +48,6 @@ IN_PROGRESS = STANDING & (findings.c.verdict == Verdict.UNLAWFUL) & ~_SETTLED
 
 @dataclass(frozen=True)
 class Finding:
-    """A finding with its act, its paper, the issuer's task and its session."""
-
     row: StoredFinding
     act: Act
     edition: Edition | None  # of its paper, in whatever state

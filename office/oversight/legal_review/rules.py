@@ -1,7 +1,6 @@
 """Decides whose acts a council reviews, and what state a finding is in.
 
-A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
-body that made the act. It gets a task to answer, and its answer is a report on that task.
+It gets a task to answer, and its answer is a report on that task.
 """
 
 import re
@@ -22,8 +21,6 @@ _BODY = re.compile(
 
 
 class Scope(Enum):
-    """Which of an issuer's acts are reviewed."""
-
     NONE = auto()
     BEFORE_MERGER = auto()  # it may be a predecessor of the council's People's Committee
     ALL = auto()

@@ -1,8 +1,4 @@
-"""The findings, and how many warnings each act has.
-
-A finding is a reviewing body's verdict on whether another body's act is lawful. A warning comes
-from the automatic check of an act's text.
-"""
+"""The findings, and how many warnings each act has."""
 
 from datetime import date
 
@@ -34,8 +30,6 @@ findings = Table(
 
 
 class StoredFinding(Record, frozen=True):
-    """A reviewing body's finding on another body's act."""
-
     stored_in = findings
 
     id: int

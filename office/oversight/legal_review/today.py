@@ -1,7 +1,4 @@
-"""One to-do each for the findings to submit, to put on an agenda and to take off one.
-
-A finding is a reviewing body's verdict on whether another body's act is lawful.
-"""
+"""One to-do each for the findings to submit, to put on an agenda and to take off one."""
 
 from collections.abc import Iterator
 

@@ -1,8 +1,4 @@
-"""The list of acts to review, the section on an act's page, and its forms.
-
-A finding is a reviewing body's verdict on whether another body's act is lawful. A warning comes
-from the automatic check of an act's text. A view is a tab of the list.
-"""
+"""The list of acts to review, the section on an act's page, and its forms."""
 
 from collections.abc import Callable
 
@@ -52,7 +48,6 @@ from office.sessions.session.access import get_session
 
 
 def index(request: PageRequest) -> Response:
-    """List the acts of one view, each with its warnings and its latest finding."""
     unreviewed = entered.c.id.not_in(select(findings.c.act).where(COUNTED))
     with request.site.office.connect() as connection:
         reviewed = reviewed_acts(connection)
@@ -108,7 +103,6 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def _describe(connection: Connection, request: PageRequest, finding: Finding) -> dict[str, object]:
-    """Return the template values of one finding."""
     obsolete = agenda.obsolete_items_of(connection, request, finding)
     placed = agenda.placements_of(request.site, [finding])
     is_escalated = finding.state in ESCALATED
@@ -125,7 +119,6 @@ def _describe(connection: Connection, request: PageRequest, finding: Finding) ->
 
 
 def add(request: PageRequest) -> Response:
-    """Show or save the form of a new finding on an act."""
     id = act_id(request.path["act"])
 
     def build_form(connection: Connection) -> FindingForm:
@@ -153,8 +146,6 @@ def edit(request: PageRequest) -> Response:
 def _show_or_save(
     request: PageRequest, act: Act, build_form: Callable[[Connection], FindingForm], id: int = 0
 ) -> Response:
-    """Save a finding's form if it was sent and is valid, and otherwise show it."""
-
     def save(tx: Change, form: FindingForm) -> int:
         return operations.save_finding(tx, act_id(act.key), form.data, id)
 
@@ -170,14 +161,11 @@ def _show_or_save(
 
 
 def show(request: PageRequest) -> Response:
-    """Redirect to the page of a finding's act."""
     finding = or_404(load_finding(request.db, parse_id(request.path["id"]), request.today))
     return request.redirect(finding.act.path)
 
 
 def close(request: PageRequest) -> Response:
-    """Ask for a reason, and close a finding."""
-
     def perform(tx: Change, reason: str) -> None:
         operations.close_finding(tx, _get_writable(tx.connection, request), reason)
 
@@ -204,7 +192,6 @@ def judge(request: PageRequest) -> Response:
 
 
 def change_agenda(request: PageRequest) -> Response:
-    """Put a finding on a meeting's agenda, or take it off."""
     context = get_session(request)
     finding = or_404(load_finding(request.db, parse_id(request.path["id"]), request.today))
     if "remove" in request.form:

@@ -1,8 +1,6 @@
 """Starts a body's next agenda with its open conclusions, and keeps them up to date.
 
-A body is a group that holds meetings, such as the Standing Committee or a committee. A conclusion
-is a task that one of its meetings gave. A matter is an item to put on an agenda; its subject, such
-as `conclusion:CODE`, is the key by which it is found there again.
+A conclusion is a task that one of its meetings gave.
 """
 
 import logging
@@ -87,7 +85,6 @@ class AgendaUpdater:
         self._refused: dict[int, object] = {}  # not tried again until something changes
 
     def poll(self) -> None:
-        """Bring the reviewed conclusions on the agendas of coming meetings up to date."""
         schedule = self._site.sessions.schedule()
         today = localtime(self._site.now()).date()
         planned = sorted(

@@ -1,9 +1,6 @@
 """Writes the conclusions and promises that an issued paper asks for into the meeting's journal.
 
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
-request asks that one field of a note change, or that a new note be added. A duty is a conclusion or
-promise as one submitted edition of a paper states it. The duties say how each note is to read,
-since they are what was signed. A duty's subject is the key that links it to its tasks.
+The duties say how each note is to read, since they are what was signed.
 """
 
 from collections.abc import Iterator, Mapping
@@ -43,7 +40,6 @@ class Terms(NamedTuple):
 
 
 def by_note(requests: Mapping[str, ChangeRequest]) -> dict[str, dict[str, ChangeRequest]]:
-    """Group requests by the id of their note, and then by the name of its field."""
     grouped: dict[str, dict[str, ChangeRequest]] = {}
     for key, request in requests.items():
         id, name = FieldKey.parse(key)

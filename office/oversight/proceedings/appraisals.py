@@ -1,9 +1,4 @@
-"""Links a committee's item to a draft of the council, and files the issued report beside it.
-
-An appraisal is a committee's report on an agenda item of the council's session (the plenary); that
-item is its target. A dossier is the set of documents for an agenda item. An edition is one version
-of a paper that was submitted for signature.
-"""
+"""Links a committee's item to a draft of the council, and files the issued report beside it."""
 
 from typing import Any, NamedTuple
 

@@ -1,10 +1,4 @@
-"""An issued paper is corrected by a new edition, which says what it replaces and what changed.
-
-An edition is one version of a paper that was submitted for signature. A line is one keyed part of
-its text. A duty is a conclusion or promise as one submitted edition of a paper states it. Its
-subject is a key such as `meeting:SESSION:NOTE`, where the note is the conclusion or promise in the
-meeting's journal.
-"""
+"""An issued paper is corrected by a new edition, which says what it replaces and what changed."""
 
 from collections.abc import Iterator, Sequence
 
@@ -39,7 +33,6 @@ def lines_of(edition: MeetingEdition) -> list[Line]:
 
 
 def note_of(subject: str) -> str:
-    """Return the id of the note that a duty's subject names."""
     return subject.replace(FROM_HEARING, ":").split(":", 2)[2]
 
 
@@ -94,7 +87,6 @@ def remark_replacements(tx: Change, history: Sequence[MeetingEdition]) -> None:
 
 
 def _citation(edition: MeetingEdition) -> dict[str, str]:
-    """Return the kind, number and day by which a sentence cites an edition."""
     assert edition.day  # only numbered editions are cited
     kind = say(f"kind_{edition.paper_kind}").capitalize()
     return {"kind": kind, "number": edition.notation, "day": dated(edition.day)}

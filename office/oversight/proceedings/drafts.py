@@ -1,10 +1,4 @@
-"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing.
-
-The record, or account, is the meeting's verified journal. A note is a remark, conclusion or promise
-that is written into the meeting's journal (its log). A line is one keyed part of the paper. An
-edition is one version of a paper that was submitted for signature. A paper's subject is its key in
-the register. A request asks that a note change to agree with the paper, once that is issued.
-"""
+"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -73,8 +67,6 @@ BINDING = {Kind.CONCLUSIONS: NoteKind.CONCLUSION, Kind.HEARING: NoteKind.PROMISE
 
 @dataclass
 class MeetingPaperDraft:
-    """A meeting's paper as it reads now: the record's wording with the clerk's edits."""
-
     paper: MeetingPaperKey
     account: Account
     host: Host
@@ -151,7 +143,6 @@ class MeetingPaperDraft:
 
     @cached_property
     def proposed(self) -> list[Block]:
-        """Its body as the record words it."""
         return body_of(self._record)
 
     @cached_property
@@ -242,7 +233,6 @@ class MeetingPaperDraft:
 
     @property
     def proposed_recipients(self) -> list[str]:
-        """The recipients that follow from the meeting and the paper's kind, each once."""
         assigned = (body.body for note in self.duties for body in self.bodies_of(note))
         names = [*self.host.invited, *assigned, *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
@@ -448,7 +438,6 @@ def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
 
 
 def subject_of(session: int, note: Note) -> str:
-    """Return the subject of the task that a conclusion or promise leads to."""
     if note.kind is NoteKind.PROMISE:
         return f"promise:{session}{FROM_HEARING}{note.id}"
     return f"meeting:{session}:{note.id}"

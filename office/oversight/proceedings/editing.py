@@ -1,8 +1,6 @@
 """Changes a body's paper by a Word file, and settles where it then differs from the record.
 
-A body is a group that holds meetings, such as the Standing Committee or a committee. The record is
-its meeting's journal, from which the paper is worded line by line. To settle a difference is to
-keep it, restore the record's words, or request that the record change.
+To settle a difference is to keep it, restore the record's words, or request that the record change.
 """
 
 import dataclasses
@@ -57,7 +55,6 @@ class MeetingWordTarget(WordTarget):
 
 
 def _require_unlocked(draft: MeetingPaperDraft) -> MeetingPaperDraft:
-    """Return the draft, or raise `UserError` if it was submitted."""
     if draft.locked:
         raise UserError("proceedings.locked")
     return draft

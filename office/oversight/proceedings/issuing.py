@@ -1,10 +1,4 @@
-"""An issued paper's conclusions become tasks, and its promises join the ledger.
-
-The ledger is the office's list of promises to follow up. A duty is a conclusion or promise as one
-submitted edition of a paper states it. Its subject, such as `meeting:SESSION:NOTE`, is the key that
-links it to its tasks. A passage is the text that a task was made from, and the lead is the body
-that must do the task.
-"""
+"""An issued paper's conclusions become tasks, and its promises join the ledger."""
 
 from collections.abc import Collection, Container, Iterator
 from datetime import date
@@ -164,7 +158,6 @@ def _put_into_force(tx: Change, paper: MeetingEdition) -> None:
 
 
 def _enter_promise(tx: Change, duty: DutyInForce, lead: Body) -> None:
-    """Add a promise to the ledger."""
     promise = promises.insert().values(
         id=duty.subject.removeprefix("promise:"),
         session=duty.session,

@@ -1,9 +1,4 @@
-"""Lists the papers of a body's meeting, and loads their editions.
-
-A body is a group that holds meetings, such as the Standing Committee or a committee. An edition is
-one version of a paper that was submitted for signature. An appraisal is a committee's report on an
-item of the council's session, and a hearing is a meeting at which officials must explain a matter.
-"""
+"""Lists the papers of a body's meeting, and loads their editions."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -47,8 +42,6 @@ CORRECT = "correct-"  # before a paper's name in the address of its correction
 
 
 class Kind(StrEnum):
-    """The kinds of paper that a body's meeting can have."""
-
     MINUTES = auto()
     CONCLUSIONS = auto()
     APPRAISAL = auto()
@@ -115,23 +108,19 @@ class MeetingEdition(OutgoingPaper, frozen=True):
 
     @property
     def paper(self) -> MeetingPaperKey:
-        """The paper of which this is an edition."""
         return MeetingPaperKey(self.session, Kind(self.paper_kind), self.item)
 
 
 def find_edition(connection: Connection, *conditions: ColumnElement[bool]) -> MeetingEdition | None:
-    """Return an edition that meets all conditions, or None if there is none."""
     return fetch_first(connection, MeetingEdition, EDITIONS.where(*conditions))
 
 
 def list_editions(connection: Connection, *conditions: ColumnElement[bool]) -> list[MeetingEdition]:
-    """Return the editions that meet all conditions, the oldest first."""
     query = EDITIONS.where(*conditions).order_by(outgoing.c.id)
     return fetch_all(connection, MeetingEdition, query)
 
 
 def is_over(meeting: Meeting) -> bool:
-    """Return whether all sittings of a meeting have ended."""
     return all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values())
 
 
@@ -175,7 +164,6 @@ def targets_of(connection: Connection, session: int) -> dict[str, AppraisalLink]
 
 
 def editions_of(connection: Connection, paper: MeetingPaperKey) -> Sequence[MeetingEdition]:
-    """Return all editions of a paper, the oldest first."""
     return list_editions(
         connection,
         outgoing.c.session == paper.session,

@@ -1,9 +1,4 @@
-"""The papers that go out before a meeting: a hearing's plan, and the notices of surveys.
-
-A hearing is a meeting at which officials must explain a matter. A survey is a working group's visit
-before a hearing or an appraisal (a committee's review of a draft). A paper's subject is the key of
-what it is about, such as `survey:12`.
-"""
+"""The papers that go out before a meeting: a hearing's plan, and the notices of surveys."""
 
 from collections.abc import Iterator
 from datetime import date, datetime

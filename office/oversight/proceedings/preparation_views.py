@@ -1,8 +1,4 @@
-"""The section of a meeting's page for its plan and surveys, and the form of a survey.
-
-A survey is a working group's visit before the meeting, and the plan is the paper that announces a
-hearing.
-"""
+"""The section of a meeting's page for its plan and surveys, and the form of a survey."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -73,7 +69,6 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def edit_survey(request: PageRequest) -> Response:
-    """Add a survey, or change the one in the path."""
     context = get_managed(request)
     meeting, host = context.meeting, host_of(context.meeting)
     survey = parse_id(request.path.get("id", ""))

@@ -1,8 +1,4 @@
-"""What a body's votes decided on each item, and whether that supports the item's conclusions.
-
-An account is a session's verified record, reduced to what its readers may know. A question is
-whatever was put to a vote. A result stands until it is annulled or replaced.
-"""
+"""What a body's votes decided on each item, and whether that supports the item's conclusions."""
 
 from collections.abc import Iterator
 from typing import Literal, NamedTuple

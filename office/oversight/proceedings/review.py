@@ -1,9 +1,4 @@
-"""Prepares a meeting's paper for comparison with its record, and applies requests to notes.
-
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
-request asks that a note's words, assignee or deadline change to agree with the paper. A line is one
-keyed part of the paper.
-"""
+"""Prepares a meeting's paper for comparison with its record, and applies requests to notes."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

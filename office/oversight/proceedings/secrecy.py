@@ -1,9 +1,4 @@
-"""Takes an item that is marked a state secret out of a body's papers, tasks and promises.
-
-An item is an entry on an agenda. An edition is one version of a paper that was submitted for
-signature. To withhold it is to hide its files from everybody. A duty is a conclusion or promise
-that it states.
-"""
+"""Takes an item that is marked a state secret out of a body's papers, tasks and promises."""
 
 from collections.abc import Collection
 

@@ -1,8 +1,6 @@
 """Shows signers a paper's warnings, and stops a paper whose votes or requested notes changed.
 
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
-paper may request changes to notes, which are made once it is issued. An edition is one version of a
-paper that was submitted for signature.
+A paper may request changes to notes, which are made once it is issued.
 """
 
 from collections.abc import Iterator

@@ -1,9 +1,6 @@
 """The clerks' edits of a meeting's papers, the submitted editions, and the surveys.
 
 Texts are not logged, so that they can be erased.
-
-An edition is one version of a paper that was submitted for signature. A survey is a working group's
-visit before a meeting. A subject is the key that links a conclusion or promise to its tasks.
 """
 
 from datetime import date
@@ -104,8 +101,6 @@ duties = Table(
 
 
 class Duty(Record, frozen=True):
-    """A conclusion or promise as one edition of a paper states it."""
-
     stored_in = duties
 
     id: int
@@ -131,8 +126,6 @@ surveys = Table(
 
 
 class Survey(Record, frozen=True):
-    """A working group's visit before an appraisal or a hearing."""
-
     stored_in = surveys
 
     id: int

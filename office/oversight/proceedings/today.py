@@ -20,13 +20,11 @@ RECENT = timedelta(days=14)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's to-dos for papers that are due before and after their meetings."""
     yield from _before_meetings(request)
     yield from _after_meetings(request)
 
 
 def _before_meetings(request: PageRequest) -> Iterator[Todo]:
-    """Yield a reminder for each plan and survey notice that the user has yet to submit."""
     language = request.user.language
     for number, outline in known_meetings(request).items():
         host = outline.host
@@ -50,7 +48,6 @@ def _before_meetings(request: PageRequest) -> Iterator[Todo]:
 
 
 def _after_meetings(request: PageRequest) -> Iterator[Todo]:
-    """Yield a reminder for each of the user's recent meetings that has submitted no paper."""
     held = {
         number: outline
         for number, outline in known_meetings(request).items()

@@ -1,9 +1,4 @@
-"""The pages on which a meeting's papers are read, changed and submitted.
-
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). The
-record is that journal, from which a paper is worded line by line. An edition is one version of a
-paper that was submitted for signature. A manager is somebody who may run the meeting's paperwork.
-"""
+"""The pages on which a meeting's papers are read, changed and submitted."""
 
 import dataclasses
 from collections.abc import Iterator
@@ -86,7 +81,6 @@ class DraftSource(NamedTuple):
     correct: bool
 
     def draft(self, connection: Connection) -> MeetingPaperDraft:
-        """Draft the paper with the edits that are stored now."""
         about = self.target.title if self.target else ""
         return load_draft(connection, self.paper, self.account, about, correct=self.correct)
 
@@ -270,7 +264,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def _choices(draft: MeetingPaperDraft, language: str) -> dict[str, dict[str, str]]:
-    """Return the options of the page's lists, by field."""
     account = draft.account
     return {
         "kind": {kind: text(language, f"proceedings.note_{kind}") for kind in NoteKind},
@@ -284,7 +277,6 @@ def _choices(draft: MeetingPaperDraft, language: str) -> dict[str, dict[str, str
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the step that the path names, and show the paper again with any refusal."""
     context, paper, _ = _get_paper(request)
     step = or_404(STEPS.get(request.path["step"]))
     source = _get_source(request, context, paper)

@@ -1,9 +1,6 @@
 """Words the four papers from a meeting's account, always in Vietnamese.
 
-They are the minutes, the notice of conclusions, the appraisal report and a hearing's conclusion. A
-body is a group that holds meetings, such as the Standing Committee or a committee. An account is
-its meeting's verified record. A note is a remark, conclusion or promise that is written into the
-meeting's journal (its log).
+They are the minutes, the notice of conclusions, the appraisal report and a hearing's conclusion.
 """
 
 import re
@@ -195,7 +192,6 @@ class Writer:
             yield Line("end", say("end", hour=WORDING.hour(closed), day=WORDING.day(closed)))
 
     def _conclusions(self) -> Iterator[Line]:
-        """Yield the notice of the meeting's conclusions."""
         yield Line("title", say("conclusions_title", **self.facts))
         yield self._line("held")
         yield from self._guests()
@@ -299,7 +295,6 @@ class Writer:
         return Line(f"members:{body.key}", words, figures=True)
 
     def _present(self) -> list[str]:
-        """Return the ids of all who attended."""
         came = {entry.person for entry in self.sitting.attendance if entry.kind not in ABSENT}
         return [person for person in self.account.people if person in came]
 
@@ -391,7 +386,6 @@ class Writer:
         return [result for result in self.results if are_related(self.account, item, result.item)]
 
     def _result(self, result: Result) -> Line:
-        """Return the line that states a vote's result, or that an item was dropped."""
         vote = result.vote
         count = vote.tally.in_favour if vote and vote.tally else 0
         total = vote.frozen.total if vote and vote.frozen else 0

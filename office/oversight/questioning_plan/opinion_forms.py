@@ -1,7 +1,7 @@
 """Fills in the two opinion forms. The clerk then checks and sends each on its own page.
 
-An opinion form is a question that the office sends to all delegates. The first asks them to propose
-topics for a session's questioning of office holders, and the second to choose among those.
+The first asks them to propose topics for a session's questioning of office holders, and the second
+to choose among those.
 """
 
 from datetime import date, datetime, time, timedelta

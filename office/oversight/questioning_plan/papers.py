@@ -1,8 +1,6 @@
 """Words the call for topics, their compilation, the request for reports and the programme.
 
-A topic is a group of issues on which delegates will question office holders (respondents) at a
-session. A paper's subject is the key of what it is about, such as `topics_call:4`. Each writer
-fills in `blank`, the draft with what all four papers share.
+Each writer fills in `blank`, the draft with what all four papers share.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -55,7 +53,6 @@ def is_council_session(request: PageRequest, session: int) -> bool:
 
 
 def _load(step: Step, request: PageRequest, key: str) -> PaperDraft | None:
-    """Draft a step's paper for the session numbered `key`, if the user may read it."""
     session = parse_id(key)
     if key != str(session) or not is_council_session(request, session):
         return None
@@ -93,7 +90,6 @@ def _opens(topics: Topics) -> str:
 
 
 def _call(connection: Connection, topics: Topics, today: date, blank: PaperDraft) -> PaperDraft:
-    """Word the letter that calls for topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     day = localtime(form.deadline).date() if form else last_day_to_propose(topics, today)
     bodies = [
@@ -112,7 +108,6 @@ def _call(connection: Connection, topics: Topics, today: date, blank: PaperDraft
 def _compilation(
     connection: Connection, topics: Topics, today: date, blank: PaperDraft
 ) -> PaperDraft:
-    """Word the report that lists the proposed topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     proposals = list_proposals(connection, topics.session, form)
     listed = _numbered(f"{proposal.author}: {proposal.text}" for proposal in proposals)
@@ -141,7 +136,6 @@ def _petitions(connection: Connection, topics: Topics, today: date) -> str:
 
 
 def _request(connection: Connection, topics: Topics, today: date, blank: PaperDraft) -> PaperDraft:
-    """Word the letter that asks the respondents for their reports."""
     offices = tuple(dict.fromkeys(map(topics.office_of, topics.respondents)))
     due = topics.require_due(Step.REPORTS).day
     return replace(
@@ -161,7 +155,6 @@ def _request(connection: Connection, topics: Topics, today: date, blank: PaperDr
 def _programme(
     connection: Connection, topics: Topics, today: date, blank: PaperDraft
 ) -> PaperDraft:
-    """Word the programme of the questioning."""
     offices = dict.fromkeys(map(topics.office_of, topics.respondents))
     venue = topics.meeting.session.venue
     lacks = "" if topics.items else "questioning_plan.no_item"

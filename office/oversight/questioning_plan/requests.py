@@ -1,9 +1,7 @@
 """The committees' opinions and the respondents' reports, as tasks that follow the session.
 
-A topic is a group of issues on which delegates will question office holders (respondents) at a
-session. The committees comment on the topics, and the respondents report on them. A request is the
-task that asks one body (its lead) for that; the task's subject holds its `RequestKey`. A dossier is
-the set of documents for an agenda item.
+The committees comment on the topics, and the respondents report on them. A request is the task that
+asks one body (its lead) for that; the task's subject holds its `RequestKey`.
 """
 
 from collections.abc import Iterable
@@ -70,13 +68,11 @@ class RequestKey(NamedTuple):
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """Split a key that `request_key` has made."""
         _, step, session, who = text.split(":", 3)
         return cls(int(session), Step(step), who)
 
 
 def request_key(session: int, step: Step, who: str) -> str:
-    """Return a `RequestKey` as it is stored."""
     return f"topics:{step}:{session}:{who}"
 
 
@@ -90,7 +86,6 @@ def requests_of(connection: Connection, session: int, step: Step) -> dict[str, R
 
 
 def ask_committees(tx: Change, topics: Topics) -> None:
-    """Give each committee the task to comment on the topics."""
     committees = units_of_kind(tx.connection, "committee", localtime(tx.now).date())
     if not committees:
         raise UserError("questioning_plan.no_committees")
@@ -98,7 +93,6 @@ def ask_committees(tx: Change, topics: Topics) -> None:
 
 
 def ask_respondents(tx: Change, topics: Topics) -> None:
-    """Give each respondent's body the task to report on its topics."""
     directory, holders = Directory(tx.connection), topics.meeting.questioning.office_holders
     leads = {person: Body(**directory.body(holders[person].body)) for person in topics.respondents}
     _ask(tx, topics, Step.REPORTS, leads)
@@ -205,7 +199,6 @@ def _cancel(tx: Change, session: int) -> None:
 
 
 def withdraw_forms(tx: Change, ids: Iterable[int | None]) -> None:
-    """Withdraw those of these opinion forms that are open."""
     for id in ids:
         form = standing_form(tx.connection, id, localtime(tx.now).date())
         if form and form.stage(tx.now) is Stage.OPEN:

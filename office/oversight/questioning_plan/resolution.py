@@ -1,8 +1,6 @@
 """Words the resolution on questioning from the promises, and files it under its agenda item.
 
-The promises are those that office holders made when delegates questioned them. The assessment is
-the clerk's own text for the first article. A dossier is the set of documents for an agenda item.
-The ledger is the office's list of promises to follow up.
+The assessment is the clerk's own text for the first article.
 """
 
 from collections.abc import Iterator
@@ -56,8 +54,6 @@ class FilingState(StrEnum):
 
 
 class DraftVersion(Record, frozen=True):
-    """A version of a draft resolution in a session's dossiers."""
-
     document: int
     state: str
     item: str
@@ -193,7 +189,6 @@ def _clause(promise: Promise) -> str:
 
 
 def build_paper(request: PageRequest, resolution: QuestioningResolution) -> Official:
-    """Return the draft as a document to typeset."""
     council = resolution.topics.meeting.session.council or request.site.council()
     return Official(
         kind=say("resolution_kind"),

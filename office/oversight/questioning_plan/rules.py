@@ -1,6 +1,5 @@
 """The steps around questioning, which of them is next, and what the delegates' choice means.
 
-Questioning is the part of a session in which delegates question office holders on chosen topics.
 The delegates choose those on an opinion form; a `Share` is one option's result there, and is
 `proposed` if it is among the most chosen.
 """
@@ -18,8 +17,6 @@ _ON_AN_EARLIER_ONE = re.compile(r"\b(thuc hien|bao cao|giai quyet)\b.*\bchat van
 
 
 class Step(StrEnum):
-    """The steps around a session's questioning, in their order."""
-
     CALL = auto()
     COLLECT = auto()
     COMPILE = auto()

@@ -1,9 +1,4 @@
-"""Erases the copies of an item's topics and promises when it becomes a state secret.
-
-An item is an entry on the agenda. A topic is a group of issues on which delegates will question
-office holders (respondents) at a session. A rendition is an uploaded file as converted to PDF and
-pages for reading. A subject is the key of a paper or task, such as `topics_reports:4`.
-"""
+"""Erases the copies of an item's topics and promises when it becomes a state secret."""
 
 from collections.abc import Collection
 

@@ -1,7 +1,7 @@
 """Reads and writes a session's plan, and lists the proposed topics.
 
-The topics are those on which delegates will question office holders. The plan is one row that links
-a session to the opinion forms on which delegates propose and choose them.
+The plan is one row that links a session to the opinion forms on which delegates propose and choose
+them.
 """
 
 from datetime import date
@@ -29,8 +29,6 @@ class Plan(Struct, frozen=True):
 
 
 class Proposal(NamedTuple):
-    """A topic that somebody has proposed for questioning."""
-
     author: str
     text: str
     id: int | None = None  # if it came on paper

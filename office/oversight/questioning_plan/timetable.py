@@ -1,10 +1,4 @@
-"""Works out how far each step is, and what the office can do about it.
-
-The steps prepare a session's questioning of office holders, from the call for topics to the
-resolution. A line is one step's row on the page. A request is the task that asks a committee for
-its opinion, or a respondent (an office holder) for a report. A form is an opinion form that is sent
-to the delegates.
-"""
+"""Works out how far each step is, and what the office can do about it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -84,11 +78,9 @@ class Timetable:
         self.next = next(iter(self.ahead), None)
 
     def _post(self, progress: Progress, action: str) -> StepLine:
-        """Return a line whose button posts an action of the plan."""
         return StepLine(progress, action, f"{self.topics.path}/plan/{action}", post=True)
 
     def _paper(self, step: Step) -> StepLine:
-        """Return the line of a step that consists of issuing a paper."""
         edition = self.editions.get(self.papers[step])
         path = paper_path(self.papers[step])
         if edition is None:
@@ -98,7 +90,6 @@ class Timetable:
         return StepLine(Progress.DONE if edition.state == State.ISSUED else Progress.SENT)
 
     def _form(self, form: Inquiry) -> StepLine:
-        """Return the line of a step whose opinion form exists."""
         path = f"/office/opinions/{form.id}"
         if form.stage(self.now) is Stage.DRAFT:
             return StepLine(Progress.DOING, "send_form", path)
@@ -107,14 +98,12 @@ class Timetable:
         return StepLine(Progress.DONE)
 
     def _collect(self) -> StepLine:
-        """Return the line for collecting proposed topics."""
         if not module_on("opinions"):
             return StepLine(Progress.DONE if self.proposals else Progress.TODO)
         form = self.forms[Step.COLLECT]
         return self._form(form) if form else self._post(Progress.TODO, "proposal_form")
 
     def _consult(self) -> StepLine:
-        """Return the line for asking the committees' opinions."""
         requests = self.requests[Step.CONSULT]
         if not self.topics.groups:
             anchor = "group" if self.topics.meeting.questioning.office_holders else "holder"
@@ -176,7 +165,6 @@ class Timetable:
 
 
 def _standing(requests: dict[str, Request]) -> list[Request]:
-    """Return the requests that were not withdrawn."""
     return [request for request in requests.values() if request.task.status != Status.WITHDRAWN]
 
 

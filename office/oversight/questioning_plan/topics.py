@@ -1,7 +1,6 @@
 """A session's topics and dates, as far as papers, forms and tasks may name them.
 
-A topic is a group of issues on which delegates will question office holders (respondents) at a
-session. The code calls it a group. A promise is a commitment that a respondent made in answering.
+The code calls it a group.
 """
 
 from datetime import date
@@ -59,7 +58,6 @@ class Topics:
 
     @cached_property
     def items(self) -> list[Item]:
-        """The agenda's items of questioning."""
         closed = {sitting.id for sitting in self.meeting.sittings.values() if sitting.closed}
         return [
             item
@@ -83,7 +81,6 @@ class Topics:
 
     @cached_property
     def promises(self) -> list[Promise]:
-        """The promises that are not withdrawn."""
         standing = (promise for promise in self._public.promises.values() if not promise.withdrawn)
         return [promise for promise in standing if promise.item not in self._secret]
 
@@ -110,7 +107,6 @@ class Topics:
 
     @cached_property
     def opening(self) -> date | None:
-        """The day on which the session opens, if it has a date."""
         return next((event.day for event in events_of(self.meeting)), None)
 
     @cached_property

@@ -1,8 +1,6 @@
 """The timetable on a session's questioning page, its buttons, and the resolution's page.
 
-Questioning is the part of a session in which delegates question office holders. The timetable lists
-the steps that prepare it. A proposal is a suggested topic, and a group is a topic that has been
-entered in the session.
+A proposal is a suggested topic, and a group is a topic that has been entered in the session.
 """
 
 from collections.abc import Callable, Iterator
@@ -86,7 +84,6 @@ def _get_council_session(request: PageRequest) -> SessionContext:
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the timetable's action that the path names."""
     context, action = _get_council_session(request), request.path["act"]
     if action not in (*FORMS, *CHANGES, "apply", "agenda"):
         raise NotFound
@@ -197,7 +194,6 @@ def resolution_page(request: PageRequest, refusal: UserError | None = None) -> R
 
 
 def save_assessment(request: PageRequest) -> Response:
-    """Save the clerk's assessment of the questioning, for the resolution's first article."""
     context = _get_council_session(request)
     refuse_closed_session(context.meeting)
     subject = assessment_subject(context.number)

@@ -1,9 +1,4 @@
-"""Closes and reopens a supervision, reminds those who lead it, and undoes a change.
-
-A supervision's delegation is the team that carries it out. The notice is the paper that announces a
-supervision to the supervised bodies. Its annex, the outline, says what they must report on. It is
-locked while it is being signed and once it is issued.
-"""
+"""Closes and reopens a supervision, reminds those who lead it, and undoes a change."""
 
 from sqlalchemy import select
 from starlette.responses import Response

@@ -1,9 +1,7 @@
 """Changes a supervision's bodies and days, also when a paper that asks for it is issued.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. The plan and the notice print the bodies and days, so a
-draft of either may carry requests to change these fields; they take effect at its issue. A
-`Dossier` is a supervision with its team, its supervised bodies and its papers.
+The plan and the notice print the bodies and days, so a draft of either may carry requests to change
+these fields; they take effect at its issue.
 """
 
 from collections.abc import Mapping
@@ -80,7 +78,6 @@ def amended(connection: Connection, dossier: Dossier, values: Mapping[str, str])
 
 
 def _days_in(values: Mapping[str, str]) -> dict[str, date]:
-    """Parse those of the `PRINTED_DAYS` that are among the values."""
     return {name: date.fromisoformat(values[name]) for name in PRINTED_DAYS if name in values}
 
 

@@ -1,9 +1,6 @@
 """Offers a supervision's issued conclusion and notice as the texts from which tasks are given.
 
-The conclusion is its final paper, with demands on the supervised bodies. The notice is the paper
-that announces a supervision to the supervised bodies. Its annex, the outline, says what they must
-report on. `key` is the supervision's id. A subject is the key of a paper or of a task's source,
-such as `conclusion:3`.
+`key` is the supervision's id.
 """
 
 from collections.abc import Collection, Iterator

@@ -60,7 +60,6 @@ class Member(NamedTuple):
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save the members of a supervision's delegation."""
     supervision = get_supervision(request.db, request, managed_by(actor_of(request)))
     present = _members(delegation_of(request.db, supervision.id))
     offered = _candidates(request) | {member.person: member for member in present if member.person}
@@ -87,7 +86,6 @@ def _members(rows: Sequence[DelegationMember]) -> list[Member]:
 
 
 def _line(guest: Member) -> str:
-    """Return a person's name and title as one line."""
     return ", ".join(filter(None, (guest.name, guest.title)))
 
 

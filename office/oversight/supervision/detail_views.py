@@ -67,7 +67,6 @@ class OwedReport(Record, frozen=True):
 
 
 def page(request: PageRequest) -> Response:
-    """Show a supervision with its progress, papers, the bodies' reports, visits and tasks."""
     supervision, actor = get_supervision(request.db, request), actor_of(request)
     id = supervision.id
     status = store.load_status(request.db, request.today, id)

@@ -1,9 +1,7 @@
 """Words a supervision's papers: plan, notice, outline, report and conclusion.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. A paper's facts are its generated opening: legal basis,
-topic, bodies, team and days. Only the plan and the notice have them. A paper has a typed number if
-it was issued outside this system. Its subject is the key under which its text is stored.
+A paper's facts are its generated opening: legal basis, topic, bodies, team and days. Only the plan
+and the notice have them.
 """
 
 import re
@@ -52,7 +50,6 @@ def topic_of(title: str) -> str:
 
 
 def _scope_line(scope: str) -> str:
-    """Return a supervision's scope as a sentence of its paper."""
     if scope and not scope.lower().startswith("phạm vi"):
         scope = ("\n" if "\n" in scope else " ").join((say("supervision.paper_scope"), scope))
     return f"{scope}." if scope[-1:].isalnum() else scope

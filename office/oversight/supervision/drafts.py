@@ -1,8 +1,4 @@
 """Builds the drafts of a supervision's papers for `office.papers.paperwork`, with one user's rights.
-
-A `Dossier` is a supervision with its team, its supervised bodies and its papers. The team is called
-its delegation. The notice is the paper that announces a supervision to the supervised bodies. Its
-annex, the outline, says what they must report on.
 """
 
 from collections.abc import Iterator, Mapping
@@ -101,7 +97,6 @@ def _short_notice(connection: Connection, request: PageRequest, id: int) -> User
 
 
 def _notes(request: PageRequest, dossier: Dossier, kind: Kind) -> Iterator[str]:
-    """Yield the hints and warnings that are shown beside a paper."""
     t, paper = partial(text, request.user.language), dossier.papers.get(kind)
     if kind is Kind.CONCLUSION and paper and paper.day and paper.outgoing:
         yield t("supervision.correction_keeps_tasks")
@@ -116,7 +111,6 @@ def _notes(request: PageRequest, dossier: Dossier, kind: Kind) -> Iterator[str]:
 
 
 def _links(connection: Connection, dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
-    """Yield the label's key and the address of each link beside a paper."""
     if dossier.is_issued(kind):
         if kind is Kind.CONCLUSION:
             subject = conclusion_subject(dossier.supervision.id)

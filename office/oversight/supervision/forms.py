@@ -54,7 +54,6 @@ class SupervisionForm(Form):
         super().__init__(language, sent, stored)
 
     def process(self, *args: Any, **values: Any) -> None:
-        """Set the two lists of choices before the base class reads the submitted values."""
         self.by.choices = self._overseers
         self.resolution.choices = self._resolutions
         super().process(*args, **values)

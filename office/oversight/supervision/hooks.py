@@ -1,8 +1,6 @@
 """What follows when one of a supervision's papers is issued or annulled.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. Issuing the notice gives each body the task of writing that
-report. A supervision's delegation is the team that carries it out.
+Issuing the notice gives each body the task of writing that report.
 """
 
 from collections.abc import Collection
@@ -54,7 +52,6 @@ def store_words(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) 
 
 
 def issued(tx: Change, paper: OutgoingPaper) -> None:
-    """Record the issue of an outgoing paper, if it is one of a supervision's."""
     if stored := store.find_paper(tx.connection, paper.id):
         assert paper.day is not None  # an issued paper is dated
         note_issue(
@@ -190,7 +187,6 @@ def ask_again(tx: Change, id: int, reason: str) -> bool:
 
 
 def annulled(tx: Change, paper: OutgoingPaper) -> None:
-    """Record the annulment of an outgoing paper, if it is one of a supervision's."""
     if stored := store.find_paper(tx.connection, paper.id):
         note_annulment(tx, stored.supervision, Kind(stored.kind), paper.notation)
 

@@ -1,7 +1,6 @@
 """Says on whose letterhead, and in whose series, a supervision's paper goes out.
 
-A series is an issuing body's run of paper numbers. An issuer is given by its key, such as
-`committee:3`.
+An issuer is given by its key, such as `committee:3`.
 """
 
 from sqlalchemy import Connection

@@ -44,7 +44,6 @@ def overseer_choices(connection: Connection, request: PageRequest) -> dict[str, 
 
 
 def body_choices(connection: Connection, request: PageRequest) -> dict[str, str]:
-    """Return the council, its Standing Committee, and its committees and groups, by their key."""
     lasting = unit.c.last_day.is_(None) | (unit.c.last_day >= request.today)
     query = select(unit).where(unit.c.kind.in_(("committee", "group")), lasting)
     units = fetch_all(connection, Unit, query.order_by(unit.c.kind, unit.c.name_order))
@@ -73,7 +72,6 @@ def delegate_key(person: str) -> str:
 
 
 def delegate_in(key: str) -> str:
-    """Return the person in a `delegate_key`."""
     return Subject.parse(key).key
 
 

@@ -1,8 +1,6 @@
 """Records a supervision's paper that was issued elsewhere, and lets a body download the notice.
 
-Such a paper has a typed number, and none from the outgoing register. The notice is the paper that
-announces a supervision to the supervised bodies. Its annex, the outline, says what they must report
-on. A `Dossier` is a supervision with its team, its supervised bodies and its papers.
+Such a paper has a typed number, and none from the outgoing register.
 """
 
 from msgspec.structs import replace

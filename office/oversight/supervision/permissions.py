@@ -46,7 +46,6 @@ def worked_on_by(actor: Actor) -> ColumnElement[bool]:
 
 
 def matches(connection: Connection, id: int, condition: ColumnElement[bool]) -> bool:
-    """Return whether the supervision with this id meets a condition."""
     return bool(connection.scalar(select(supervisions.c.id).filter_by(id=id).where(condition)))
 
 

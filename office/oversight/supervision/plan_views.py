@@ -1,9 +1,4 @@
-"""Adds a supervision to the year's programme, and changes its topic, days and bodies.
-
-The notice is the paper that announces it to the supervised bodies, and sets the day by which they
-must report (`answers_due`). It is locked while it is being signed and once it is issued. The
-overseer is whoever carries the supervision out.
-"""
+"""Adds a supervision to the year's programme, and changes its topic, days and bodies."""
 
 from datetime import date
 from textwrap import shorten
@@ -40,7 +35,6 @@ from office.oversight.supervision.time_limits import too_little_time
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save the form of a new supervision, or of the one in the address."""
     supervision, form = _form(request.db, request)
 
     def save(tx: Change) -> str | None:
@@ -62,7 +56,6 @@ def edit(request: PageRequest) -> Response:
 def _form(
     connection: Connection, request: PageRequest
 ) -> tuple[Supervision | None, SupervisionForm]:
-    """Return the supervision in the address, if there is one, and its form."""
     supervision = (
         get_supervision(connection, request, managed_by(actor_of(request)))
         if "id" in request.path
@@ -143,5 +136,4 @@ def _save(
 
 
 def _overseer(connection: Connection, form: SupervisionForm) -> dict[str, Any]:
-    """Return the columns that name the chosen overseer."""
     return overseer_columns(connection, form.by.data, form.by.format(form.by.data))

@@ -28,7 +28,6 @@ PARTS = (COUNCIL, "committee", "group", DELEGATE)
 
 
 def page(request: PageRequest) -> Response:
-    """Show the supervisions of the year in the query."""
     year = _year(request)
     results = store.load_statuses(
         request.db, request.today, _of_year(year, request.today), in_workspace(supervisions)
@@ -75,7 +74,6 @@ def _of_year(year: int, today: date) -> ColumnElement[bool]:
 
 
 def _part(status_text: StatusText) -> str:
-    """Return the heading under which a supervision is listed."""
     kind = status_text.supervision.kind
     return kind if kind in PARTS else "committee"
 
@@ -108,7 +106,6 @@ def _basis_column() -> str:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save the form that cites the paper which adopted the year's programme."""
     year = _year(request)
     stored = {"basis": _basis(request.db, year)}
     form = ProgrammeForm(request.user.language, request.form or None, stored)

@@ -140,7 +140,6 @@ class StatusText:
 
     @property
     def _facts(self) -> dict[Step, str]:
-        """The day or the count that is shown under each step."""
         status, supervision = self.status, self.supervision
         tallies = {
             Step.OUTLINE: status.answers,

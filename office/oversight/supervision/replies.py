@@ -53,14 +53,12 @@ class ReceiptForm(Form):
 
 
 def _requests(connection: Connection, id: int) -> dict[str, Request]:
-    """Return the requests for a reply to a supervision's conclusion, by their key."""
     own = select(tasks.c.subject).where(tasks.c.subject.startswith(f"{PREFIX}reply:{id}:"))
     keys = {subject.removeprefix(PREFIX) for subject in connection.scalars(own)}
     return load_requests(connection, keys)
 
 
 def addressees(connection: Connection, id: int) -> list[Addressee]:
-    """Return each body that leads tasks of a supervision's conclusion."""
     asked = {
         request.task.body: (key, request) for key, request in _requests(connection, id).items()
     }
@@ -122,5 +120,4 @@ def _ask_body(
 
 
 def withdraw(tx: Change, id: int, reason: str) -> None:
-    """Cancel the replies that are still owed."""
     withdraw_requests(tx, _requests(tx.connection, id), reason)

@@ -1,9 +1,4 @@
-"""Works out how far a supervision is, which paper is due next, and its bar on the year's chart.
-
-Its team (delegation) is formed, and a notice announces it to the supervised bodies. They send
-reports (`answers`) by the notice's outline. Visits, the team's own report and the conclusion
-follow, and tasks are given from that. A subject is the key of a paper, or of the source of tasks.
-"""
+"""Works out how far a supervision is, which paper is due next, and its bar on the year's chart."""
 
 from calendar import monthrange
 from collections.abc import Mapping
@@ -40,8 +35,6 @@ class Kind(StrEnum):
 
 
 class Tally(NamedTuple):
-    """How many of some reports, visits or tasks are done, open and overdue."""
-
     done: int = 0
     total: int = 0
     open: int = 0

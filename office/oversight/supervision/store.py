@@ -1,9 +1,7 @@
 """Reads supervisions with how far each is, in a few queries however many they are.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. A subject is the key of the source of tasks: `outline:<id>`
-for the bodies' reports, and `conclusion:<id>` for the demands of the final paper. A paper has a
-typed number if it was issued elsewhere.
+A subject is the key of the source of tasks: `outline:<id>` for the bodies' reports, and
+`conclusion:<id>` for the demands of the final paper.
 """
 
 from collections import defaultdict
@@ -117,7 +115,6 @@ class PaperRecord(Struct, frozen=True):
 def load_statuses(
     connection: Connection, today: date, *which: ColumnElement[bool]
 ) -> list[SupervisionStatus]:
-    """Return the status of each supervision that meets the conditions, by its first day."""
     query = select(supervisions).where(*which).order_by(*supervisions.c["first_day", "id"])
     loaded = {
         supervision.id: supervision
@@ -188,7 +185,6 @@ def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict
 def _by_subject(
     subjects: tuple[str, ...], done: ColumnElement[bool], today: date
 ) -> Select[*tuple[Any, ...]]:
-    """Select each subject with the fields of its `Tally`."""
     count, owed = func.count(), IS_OPEN & ~done
     late = count.filter(owed & overdue(today))
     counted = select(tasks.c.subject, count.filter(done), count, count.filter(owed), late)
@@ -227,7 +223,6 @@ def bodies_of(connection: Connection, id: int) -> Sequence[SupervisedBody]:
 
 
 def papers_of(connection: Connection, id: int) -> dict[str, PaperRecord]:
-    """Return a supervision's submitted or numbered papers, by their kind."""
     rows = connection.execute(_PAPERS.where(papers.c.supervision == id))
     return {row.kind: convert(row._mapping, PaperRecord) for row in rows}
 
@@ -246,12 +241,10 @@ def written_kinds(connection: Connection, id: int) -> frozenset[Kind]:
 
 
 def is_locked(paper: PaperRecord | None) -> bool:
-    """Return whether a paper is being signed or is issued."""
     return paper is not None and bool(paper.day or paper.state in UNISSUED)
 
 
 def set_paper(tx: Change, id: int, kind: Kind, **values: Any) -> None:
-    """Update a supervision's paper of one kind, or insert it."""
     if result := tx.connection.scalar(select(papers.c.id).filter_by(supervision=id, kind=kind)):
         tx.update(papers, result, **values)
     else:
@@ -259,6 +252,5 @@ def set_paper(tx: Change, id: int, kind: Kind, **values: Any) -> None:
 
 
 def check_open(supervision: Supervision) -> None:
-    """Refuse if the supervision is closed."""
     if supervision.closed_on:
         raise UserError("supervision.is_closed")

@@ -1,8 +1,4 @@
-"""Supervisions, with their delegations, the supervised bodies and the numbers of their papers.
-
-A delegation is the team that carries a supervision out. A paper has a typed number if it was issued
-outside this system.
-"""
+"""Supervisions, with their delegations, the supervised bodies and the numbers of their papers."""
 
 from datetime import date
 
@@ -52,8 +48,6 @@ supervisions = Table(
 
 
 class Supervision(Record, frozen=True):
-    """A supervision of one topic by the council or one of its bodies."""
-
     stored_in = supervisions
 
     id: int
@@ -87,8 +81,6 @@ members = Table(
 
 
 class DelegationMember(Record, frozen=True):
-    """A member or guest of a supervision's delegation."""
-
     stored_in = members
 
     id: int
@@ -111,8 +103,6 @@ bodies = Table(
 
 
 class SupervisedBody(Record, frozen=True):
-    """A body that a supervision examines."""
-
     stored_in = bodies
 
     id: int
@@ -137,8 +127,6 @@ papers = Table(
 
 
 class SupervisionPaper(Record, frozen=True):
-    """One of a supervision's papers, once it is submitted or has a typed number."""
-
     stored_in = papers
 
     id: int

@@ -1,8 +1,7 @@
 """Which time limits apply to a supervision, by who carries it out.
 
-The notice is the paper that announces a supervision to the supervised bodies, and `answers_due` is
-the day by which they must report. The council, its Standing Committee and its committees supervise
-through a team; groups and single delegates do not.
+The council, its Standing Committee and its committees supervise through a team; groups and single
+delegates do not.
 """
 
 from collections.abc import Mapping
@@ -69,7 +68,6 @@ def too_little_time(
 
 
 def replies_due(deadlines: Deadlines, issued: Mapping[str, date]) -> list[Due]:
-    """Return the usual and the longer deadline for replying to an issued conclusion."""
     if (concluded := issued.get(Kind.CONCLUSION)) is None:
         return []
     codes = "supervision_reply", "supervision_reply_complex"

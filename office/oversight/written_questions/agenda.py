@@ -1,11 +1,6 @@
 """Puts objections, and the questions that a ruling refers to a meeting, on an agenda.
 
 If its meeting is cancelled, the matter waits for the next one.
-
-A written question is one that a delegate puts to an office holder, who answers in writing. If the
-delegate objects to the answer, the Standing Committee makes a ruling. A question is referred if the
-ruling sends it to a meeting or session. A matter is an agenda item to be placed, its subject is its
-key, and a placement says which meeting has it.
 """
 
 from collections.abc import Iterable, Sequence
@@ -146,12 +141,10 @@ def _is_obsolete(question: Question, subject: str) -> bool:
 
 
 def obsolete_items_of(request: PageRequest, question: Question) -> list[Placement]:
-    """Return one question's obsolete agenda items."""
     return [placed for other, placed in obsolete_items(request) if other.id == question.id]
 
 
 def take_off_agenda(request: PageRequest, question: Question) -> None:
-    """Remove a question's obsolete items from the meeting that the form names."""
     reason = say("written_questions.why_removed")
     for placed in obsolete_items_of(request, question):
         if request.form["remove"] == str(placed.session):

@@ -1,8 +1,6 @@
 """The forms of a written question's steps.
 
-A written question is one that a delegate puts to an office holder, who answers in writing. If the
-delegate objects to the answer, the Standing Committee makes a ruling. An objection's `wish` is the
-ruling that the delegate asks for.
+An objection's `wish` is the ruling that the delegate asks for.
 """
 
 from datetime import date

@@ -1,8 +1,6 @@
 """The open questions whose answer would go to a delegate who leaves.
 
-This lets the office hand them over to another delegate. A `Held` is one such question, and it is
-`lost` if the leaver can no longer receive its answer. A question asked at a meeting may exist only
-in that meeting's journal (its log of events).
+This lets the office hand them over to another delegate.
 """
 
 from collections.abc import Iterator

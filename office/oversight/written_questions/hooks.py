@@ -1,10 +1,4 @@
-"""Reacts to issued and annulled papers, reports on tasks, merged bodies and state secrets.
-
-A letter forwards a written question to the office holder, whose agency (body) gets a task to answer
-it. If the delegate objects to the answer, the Standing Committee makes a ruling. A subject is the
-key of the row that a paper is about, such as `question-letter:12`. A merged body's heir is the unit
-that it went into.
-"""
+"""Reacts to issued and annulled papers, reports on tasks, merged bodies and state secrets."""
 
 from collections.abc import Collection, Iterator
 from typing import Any
@@ -47,7 +41,6 @@ _KEY = "question:"  # begins the key of a question's task
 
 
 def question_of(connection: Connection, subject: str) -> Question | None:
-    """Return the stored question that a paper is about."""
     parsed = Subject.parse(subject)
     if parsed.kind == LETTER:
         found = find(connection, questions.c.id == parsed.id, questions.c.session.is_(None))

@@ -1,9 +1,4 @@
-"""Takes a written question from stage to stage. The caller checks the rights and the stage.
-
-A letter forwards the question to the office holder (the respondent), who gets a task to answer it.
-If the delegate objects to the answer, the Standing Committee makes a ruling. A subject is the key
-of the row that a paper is about, such as `question-letter:12`.
-"""
+"""Takes a written question from stage to stage. The caller checks the rights and the stage."""
 
 from datetime import date
 from typing import Any
@@ -154,7 +149,6 @@ def answer_due(connection: Connection, start: date) -> Due:
 
 
 def current_request(connection: Connection, question: Question) -> Request | None:
-    """Return the task that asks for the question's next answer, if there is one."""
     return load_requests(connection, [question.request_key]).get(question.request_key)
 
 
@@ -173,7 +167,6 @@ def ask_for_answer(tx: Change, question: Question, paper: OutgoingPaper) -> None
 
 
 def _new_task(tx: Change, question: Question, title: str) -> NewTask:
-    """Describe the task of answering a question, with the deadline counted from today."""
     today = localtime(tx.now).date()
     bodies = Bodies(tx.connection, today)
     return NewTask(
@@ -230,7 +223,6 @@ def enter_answer(
 
 
 def notify_delegate(tx: Change, question: Question, key: str) -> None:
-    """Notify the delegate who gets the question's answer, if there is one."""
     if person := Recipients(tx.connection, localtime(tx.now).date()).of(question).person:
         notify(tx.connection, person, key, tx.now, link=question.own_path, code=question.code)
 

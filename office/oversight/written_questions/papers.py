@@ -1,10 +1,4 @@
-"""Words the Office's forwarding letter and the Standing Committee's ruling.
-
-The letter sends a delegate's written question to the office holder (the respondent). The ruling
-decides the delegate's objection to the answer. A subject is the key of the row that a paper is
-about, such as `question-letter:12`. The recipient gets the answer: the asker, or somebody else once
-the asker's mandate has ended.
-"""
+"""Words the Office's forwarding letter and the Standing Committee's ruling."""
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -24,7 +18,6 @@ from office.papers.paperwork.store import last_editions
 
 
 def _load(request: PageRequest, subject: str) -> Question | None:
-    """Return the question that a paper is about, or None if the user may not read it."""
     if not may(actor_of(request), READ, None):
         return None
     stored = question_of(request.db, subject)
@@ -44,7 +37,6 @@ def _copy_for(recipient: Recipient) -> tuple[str, ...]:
 
 
 def _values(request: PageRequest, question: Question, recipient: Recipient) -> dict[str, object]:
-    """Return the values that the letter's and the ruling's texts quote."""
     reader = say("written_questions.reader_asker")
     if recipient.asker_left:
         key = "reader_delegate" if recipient.person else "reader_standing"
@@ -62,13 +54,11 @@ def _values(request: PageRequest, question: Question, recipient: Recipient) -> d
 
 
 def _parent(request: PageRequest, question: Question) -> tuple[str, str]:
-    """Return the title and URL of the page that a paper belongs to."""
     title = text(request.user.language, "written_questions.one", code=question.code)
     return title, question.path
 
 
 def letter_draft(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the letter that forwards a question, or None if there is none."""
     question = _load(request, f"{LETTER}:{key}")
     if question is None:
         return None
@@ -96,7 +86,6 @@ def letter_draft(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def ruling_draft(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the notice of a ruling, or None if there is none."""
     subject = f"{RULING}:{key}"
     question = _load(request, subject)
     if question is None:

@@ -1,8 +1,6 @@
 """Reads written questions. One of a meeting takes its words from that meeting's journal.
 
-A written question is one that a delegate puts to an office holder, who answers in writing. A
-journal is a meeting's log of events. An answer that was requested through a task is stored as that
-task's report.
+An answer that was requested through a task is stored as that task's report.
 """
 
 from collections import defaultdict
@@ -127,7 +125,6 @@ def with_answers(connection: Connection, stored: Sequence[Question]) -> list[Que
 
 
 def stored_answers(connection: Connection, question: int) -> list[Answer]:
-    """Return all answers of a question that have a row."""
     rows = connection.execute(_ANSWERS.where(answers.c.question == question))
     return [_answer_from_row(row) for row in rows]
 

@@ -1,9 +1,4 @@
-"""The stages of a written question, and who may take which step (Resolution 114/2025).
-
-A written question is one that a delegate puts to an office holder, who answers in writing. If the
-delegate objects to the answer, the Standing Committee makes a ruling. A subject is the key of the
-row that a paper is about, and a journal is a meeting's log of events.
-"""
+"""The stages of a written question, and who may take which step (Resolution 114/2025)."""
 
 import re
 from collections.abc import Sequence

@@ -1,6 +1,5 @@
 """Builds and saves the form for each step of a written question.
 
-A written question is one that a delegate puts to an office holder, who answers in writing.
 "delivery" notes the day on which the office holder received it. The delegate may "accept" the
 answer or "object", and "rule" records the Standing Committee's decision on an objection.
 "recipient" names who gets the answer once the asker's mandate has ended.

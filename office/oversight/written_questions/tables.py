@@ -1,9 +1,4 @@
-"""Written questions, and each answer with the delegate's objection and the ruling on it.
-
-A written question is one that a delegate puts to an office holder, who answers in writing. If the
-delegate objects to the answer, the Standing Committee makes a ruling. A journal is a meeting's log
-of events.
-"""
+"""Written questions, and each answer with the delegate's objection and the ruling on it."""
 
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 

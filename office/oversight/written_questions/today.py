@@ -1,8 +1,4 @@
-"""To-dos for the delegate who has an answer, and for the Office. Tasks have their own.
-
-They are about written questions. A question is referred if the Standing Committee's ruling on an
-objection sends it to a meeting.
-"""
+"""To-dos for the delegate who has an answer, and for the Office. Tasks have their own."""
 
 from collections.abc import Iterator
 from functools import partial

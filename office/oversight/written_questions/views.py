@@ -1,10 +1,4 @@
-"""The Office's list, and a question's page for the Office and for the delegate who asked.
-
-A written question is one that a delegate puts to an office holder, who answers in writing. A step
-is an action on it, such as answering or objecting. It is referred if the ruling on an objection
-sends it to a meeting. Its recipient gets the answer: the asker, or whoever took it over when the
-asker's mandate ended.
-"""
+"""The Office's list, and a question's page for the Office and for the delegate who asked."""
 
 from datetime import date
 from functools import partial
@@ -44,7 +38,6 @@ TABS = tuple(dict.fromkeys(_TAB_OF.values()))
 
 
 def _is_delegate_page(request: PageRequest) -> bool:
-    """Return whether the request is for a delegate's own page, not for the Office's."""
     return request.user.path.startswith(OWN_PATH)
 
 
@@ -73,7 +66,6 @@ def _steps(request: PageRequest, question: Question, recipient: Recipient) -> li
 
 
 def index(request: PageRequest) -> Response:
-    """Show the Office's list of questions, the newest first."""
     every = queries.find(request.db, queries.visible(request))
     sieve = Sieve(request, (_list_row(question, request.today) for question in every), TABS)
     listed = sieve.items
@@ -111,7 +103,6 @@ def _questioning_pages(request: PageRequest) -> dict[str, str]:
 
 
 def new(request: PageRequest) -> Response:
-    """Show or save the form for a new question."""
     is_delegate, refusal = _is_delegate_page(request), None
     build = partial(steps.question_form, request=request, question=None, by_office=not is_delegate)
     try:
@@ -127,7 +118,6 @@ def new(request: PageRequest) -> Response:
 def detail(
     request: PageRequest, form: DatedForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show a question with its answers and papers, and with a step's form if one is given."""
     question = _get_question(request.db, request)
     recipient = Recipients(request.db, request.today).of(question)
     subjects = [
@@ -164,7 +154,6 @@ def detail(
 
 
 def take_step(request: PageRequest) -> Response:
-    """Show or save the form of the step that the URL names."""
     step, origin = request.path["step"], request.user.path.rpartition("/")[0]
     question = _get_question(request.db, request)
     if request.form and is_resubmission(request.db, request):
@@ -218,7 +207,6 @@ def _note_received(request: PageRequest, session: int, question: str, form: Date
 
 
 def change_agenda(request: PageRequest) -> Response:
-    """Put a question on its next meeting's agenda, or remove its obsolete items."""
     question = _get_question(request.db, request)
     try:
         if "remove" in request.form:
@@ -231,7 +219,6 @@ def change_agenda(request: PageRequest) -> Response:
 
 
 def download_file(request: PageRequest) -> Response:
-    """Send a file that is attached to one of the question's answers."""
     answers = _get_question(request.db, request).replies
     rows = [row for answer in answers for row in queries.files_of(request.db, answer)]
     return send_attachment(request, rows)

@@ -1,9 +1,4 @@
-"""Keeps and searches a copy of the axis's list of bodies, which has over 100,000 entries.
-
-The axis is the government's service that carries documents between bodies. An `End` is our
-connection to it, or a shared folder in its place. The directory is the council's own address book
-of bodies. A body's code is its identifier on the axis.
-"""
+"""Keeps and searches a copy of the axis's list of bodies, which has over 100,000 entries."""
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
@@ -162,7 +157,6 @@ def _valid_code(raw: str) -> str:
 def _columns_of(
     code: str, agencies: Mapping[str, Agency], our_agency: Agency | None
 ) -> dict[str, str]:
-    """Return the columns to store for one body of the list."""
     agency = agencies[code]
     parent = agencies.get(_valid_code(agency.pcode))
     name = tidy(agency.name)[:LONGEST_NAME] or code
@@ -194,7 +188,6 @@ def _store(job: Job, rows: Mapping[str, dict[str, str]]) -> None:
 
 
 def _fetch(job: Job[FetchArgs]) -> Outcome:
-    """Refresh the list because a clerk has asked for it."""
     from office.papers.exchange.ends.factory import open_end
 
     if (end := open_end(job.settings)) is None:

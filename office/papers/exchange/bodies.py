@@ -2,9 +2,6 @@
 
 The list is not copied into the directory: with every province's "Sở Tài chính" in it, that name
 would mean none of them.
-
-The axis is the government's service that carries documents between bodies. The directory is the
-council's own address book of bodies. A line is one entry in a paper's list of recipients.
 """
 
 from collections.abc import Sequence
@@ -53,7 +50,6 @@ class _UnlistedBody(DirectoryEntry, frozen=True):
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the bodies that match the search, and those of the directory that the axis lacks."""
     asked = tidy(request.query.get("q", "")[:LONGEST_NAME])
     paper = _chosen_paper(request.db, request)
     values: dict[str, Any] = {
@@ -70,7 +66,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _chosen_paper(connection: Connection, request: PageRequest) -> OutgoingPaper | None:
-    """Return the paper for which recipients are picked, if any."""
     if "paper" not in request.query:
         return None
     paper = or_404(find_paper(connection, parse_id(request.query["paper"]), ~hidden(request)))
@@ -94,7 +89,6 @@ def _unlisted_bodies(connection: Connection, request: PageRequest) -> list[_Unli
 
 
 def act(request: PageRequest) -> Response:
-    """Add the ticked bodies or all communes, adopt an identifier, or fetch the list again."""
     try:
         run_idempotent(request, lambda tx: _act(tx, request))
     except UserError as error:
@@ -111,7 +105,6 @@ def _return_path(request: PageRequest) -> str:
 
 
 def _act(tx: Change, request: PageRequest) -> bool:
-    """Do what the form asks: add bodies or all communes, adopt an identifier, or fetch the list."""
     if request.form.get("act") == "add":
         _add(tx, request)
     elif request.form.get("act") == "communes":

@@ -1,8 +1,6 @@
 """Carries out the clerk's decisions about a document that has arrived, and tells its sender.
 
-A package is the inbox's row for the received document. The sender is told by a status, a short
-coded message; `told` is the last code sent. A recall is the sender's request to have the document
-back.
+The sender is told by a status, a short coded message; `told` is the last code sent.
 """
 
 from datetime import date
@@ -37,7 +35,6 @@ URGENCY = tuple(URGENCIES)  # by priority
 
 
 def entry_for(package: InboxMessage) -> Values:
-    """Return the values with which a document is entered in the incoming register."""
     named = normalize_text(package.subject).startswith(normalize_text(package.kind))
     return {
         "sender": package.sender_name,
@@ -93,7 +90,6 @@ def accept(tx: Change, package: InboxMessage, lead: Body | None) -> int:
 
 
 def refuse(tx: Change, package: InboxMessage, reason: str) -> None:
-    """Refuse a document or an update, and tell its sender the reason."""
     update_package(
         tx.connection, package.id, state=State.REFUSED, reason=reason, decided_by=tx.by.actor
     )

@@ -1,10 +1,5 @@
 """Posts the outbox to the axis in order. A package that fails holds up no other paper.
 
-The axis is the government's service that carries documents between bodies. An end is the transport
-by which we exchange packages, such as the axis's API or a shared folder. A package is one XML
-message exchanged with another body: a document with its files, or a status that reports on a
-document. A copy is the row that tracks a sent paper at one body.
-
 A package is unconfirmed if it was posted and no answer came, so that it may or may not have
 arrived. Its `about` is the received document on which a status reports.
 """
@@ -113,7 +108,6 @@ def _ask_clerk(job: Job, package: OutboxMessage, message: Message) -> None:
 
 
 def _next_queued(job: Job, after: int) -> OutboxMessage | None:
-    """Return the first queued package whose id is above `after`."""
     query = select(outbox).where(QUEUED, outbox.c.id > after).order_by(outbox.c.id).limit(1)
     with job.office.connect() as connection:
         return fetch_first(connection, OutboxMessage, query)

@@ -1,8 +1,4 @@
-"""Erases a state secret from inbox and outbox. Only who sent which number is left.
-
-A package is one message that was exchanged with another body. A subject is the key of a register's
-paper: `document:12` for an incoming one, `outgoing:12` for an outgoing one.
-"""
+"""Erases a state secret from inbox and outbox. Only who sent which number is left."""
 
 from collections.abc import Collection
 
@@ -52,7 +48,6 @@ def erase_papers(tx: Change, subjects: Collection[str]) -> None:
 
 
 def _erase_arrived(tx: Change, entry: int) -> None:
-    """Erase the packages behind an entry of the incoming register."""
     for package in list_incoming(tx.connection, inbox.c.incoming == entry):
         erase_package(tx, package)
 

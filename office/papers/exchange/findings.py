@@ -1,7 +1,4 @@
-"""Checks a document that has arrived, and words each result for the clerk.
-
-A package is the message in which it came. A ground is a standard reason to refuse it.
-"""
+"""Checks a document that has arrived, and words each result for the clerk."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -86,7 +83,6 @@ def _package_signature(checked: signature.Signature, language: str) -> Finding:
 
 
 def _pdf_signatures(file: Enclosure, language: str) -> Iterator[Finding]:
-    """Yield the findings on the signatures of one PDF."""
     report = current_report(file.report or {})
     if report is None:
         yield Finding("doing", text(language, "incoming.checking"), file.name)

@@ -1,9 +1,4 @@
-"""Lists for a paper's history who sent, updated, recalled or replaced it.
-
-The axis is the government's service that carries documents between bodies. A package is one message
-sent over it, and its envelope is its XML without the files. A copy is the row that tracks a sent
-paper at one body.
-"""
+"""Lists for a paper's history who sent, updated, recalled or replaced it."""
 
 from collections.abc import Iterator
 

@@ -1,8 +1,6 @@
 """Files a package that has been read: as a new document, a duplicate, a status or a recall.
 
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. A recall asks for a document back. A revoking document does the same,
-but is a paper of its own.
+A revoking document does the same, but is a paper of its own.
 """
 
 from collections.abc import Sequence
@@ -227,7 +225,6 @@ class Arrival:
         return not organs or not self._our_codes.isdisjoint(organs)
 
     def _mark(self, **values: object) -> InboxMessage:
-        """Update columns of the package that is being filed, and return it."""
         return update_package(self._tx.connection, self._id, **values)
 
 

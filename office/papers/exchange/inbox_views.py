@@ -1,9 +1,4 @@
-"""The page of a package that has arrived, and the clerk's actions on it.
-
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. An enclosure is one of those files. A recall is the sender's request to
-have a document back.
-"""
+"""The page of a package that has arrived, and the clerk's actions on it."""
 
 from typing import Any
 
@@ -44,7 +39,6 @@ from office.papers.signing.preview import any_page
 def page(
     request: PageRequest, refusal: UserError | None = None, template: str = "exchange/in.html"
 ) -> Response:
-    """Show a package with its files and the checks on it."""
     today = localtime(request.now).date()
     package = _get_package(request.db, request)
     files = list_enclosures(request.db, package.id)
@@ -97,7 +91,6 @@ def _units(connection: Connection, now: int) -> dict[int, str]:
 
 
 def act(request: PageRequest) -> Response:
-    """Accept a document, agree to its recall, or set aside or reread an unreadable package."""
     try:
         run_idempotent(request, lambda tx: _act(tx, request))
     except UserError as error:
@@ -124,8 +117,6 @@ def _act(tx: Change, request: PageRequest) -> bool:
 
 
 def refuse(request: PageRequest) -> Response:
-    """Ask for the ground and the reason, then refuse the document."""
-
     def work(tx: Change) -> bool:
         ground = request.form.get("ground")
         named = text("vi", f"exchange.ground_{ground}") if ground in GROUNDS[:-1] else ""
@@ -144,8 +135,6 @@ def refuse(request: PageRequest) -> Response:
 
 
 def decline_recall(request: PageRequest) -> Response:
-    """Ask for a reason, then decline the sender's recall."""
-
     def decline(tx: Change, reason: str) -> None:
         package = _get_package(tx.connection, request, recall=StatusCode.RECALL_ASKED)
         send_status(tx, package, StatusCode.RECALL_REFUSED, reason)

@@ -1,8 +1,4 @@
-"""A commune's province and a province's communes, as the list of bodies names them.
-
-That list comes from the axis, the government's service that carries documents between bodies. The
-directory is the council's own address book of bodies.
-"""
+"""A commune's province and a province's communes, as the list of bodies names them."""
 
 import re
 from enum import StrEnum, auto
@@ -76,7 +72,6 @@ def territory_of(name: str) -> str:
 
 
 def superior_of(connection: Connection) -> ListedBody | None:
-    """Return the council's province, if the list names one."""
     return fetch_first(connection, ListedBody, select(listed).filter_by(relation=Relation.SUPERIOR))
 
 

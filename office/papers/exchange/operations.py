@@ -1,10 +1,4 @@
-"""Sends an issued paper to the bodies under its "Nơi nhận", updates it, and recalls it.
-
-"Nơi nhận" is the list of recipients at the foot of a paper. Each of its lines may mean several
-bodies. The axis is the government's service that carries documents between bodies. A package is one
-message sent over it. A copy is the row that tracks a sent paper at one body. To recall a paper is
-to ask for it back; a later paper may also revoke it.
-"""
+"""Sends an issued paper to the bodies under its "Nơi nhận", updates it, and recalls it."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -77,7 +71,6 @@ class Plan(Struct):
 
 
 def why_not_sendable(connection: Connection, paper: OutgoingPaper) -> UserError | None:
-    """Return why a paper may not be sent over the axis, or None if it may."""
     if is_needless_erratum(connection, paper.id):
         return UserError("outgoing.erratum_needless")
     unissued = None if paper.state == State.ISSUED else UserError("exchange.not_issued")
@@ -231,7 +224,6 @@ def update(
 
 
 def _require_sendable(tx: Change, paper: OutgoingPaper) -> None:
-    """Refuse a paper that may not be sent."""
     if hindered := why_not_sendable(tx.connection, paper):
         raise hindered
 
@@ -293,7 +285,6 @@ def as_sent(connection: Connection, paper: int) -> Document | None:
 
 
 def _build_document(paper: OutgoingPaper, us: Organ, terms: Terms) -> Document:
-    """Build the edXML document for a paper, without recipients and files."""
     assert paper.day, "only an issued paper is sent, and that has its day"
     number, _, notation = paper.notation.partition("/")
     business = terms.business

@@ -1,9 +1,4 @@
-"""Puts messages into the outbox, in the same transaction as the action that they report.
-
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. A round is one run of the job that fetches and posts packages. The link
-is the connection to the axis, the government's service that carries them.
-"""
+"""Puts messages into the outbox, in the same transaction as the action that they report."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
@@ -94,7 +89,6 @@ def send_again(connection: Connection, package: int) -> None:
 
 
 def update_package(connection: Connection, package: int, /, **values: object) -> InboxMessage:
-    """Update columns of a package in the inbox, and return the package as it is now."""
     marked = inbox.update().filter_by(id=package).values(values)
     return fetch_one(connection, InboxMessage, marked.returning(inbox))
 
@@ -112,12 +106,10 @@ def wake(connection: Connection) -> None:
 
 
 def note_link(connection: Connection, **values: object) -> None:
-    """Update the state of the link to the axis, creating its row if necessary."""
     if not connection.execute(link.update().values(values)).rowcount:
         connection.execute(link.insert().values(id=1, **values))
 
 
 def _add(tx: Change, **columns: object) -> int:
-    """Insert a row into the outbox, and return its id."""
     new = outbox.insert().values(owner=tx.by.actor, queued_at=tx.now, **columns)
     return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())

@@ -1,9 +1,4 @@
-"""The page that sends a paper over the axis, and shows how far each body has come with it.
-
-The axis is the government's service that carries documents between bodies. A package is one message
-sent over it. A copy is the row that tracks a sent paper at one body. A paper's terms are its
-deadline, its urgency and the documents that it answers, replaces or revokes.
-"""
+"""The page that sends a paper over the axis, and shows how far each body has come with it."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -103,7 +98,6 @@ def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) ->
 
 
 def _grouped_copies(sent: Sequence[SentCopy]) -> dict[str, Any]:
-    """Return the template values that group a paper's copies by how they stand."""
     return {
         "copies": sent,
         "accepted": sum(map(is_accepted, sent)),
@@ -147,7 +141,6 @@ def _files(connection: Connection, request: PageRequest, paper: OutgoingPaper) -
 
 
 def file(request: PageRequest) -> Response:
-    """Respond with a file that was sent with this paper."""
     sent = select(outbox.c.files).filter_by(paper=get_paper(request.db, request).id)
     names = {digest: name for files in request.db.scalars(sent) for digest, name in files}
     if (digest := request.path["file"]) not in names:
@@ -170,7 +163,6 @@ def _choices(connection: Connection, request: PageRequest) -> dict[str, Any]:
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show how a paper stands at each body, and the form that sends it."""
     paper = get_paper(request.db, request)
     values: dict[str, Any] = {"paper": paper, "axis": offer(request.db, request, paper)}
     theirs = listed.c.code.in_([entry.organ for entry in values["axis"]["failed"]])
@@ -184,7 +176,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PageRequest) -> Response:
-    """Send the paper to all bodies that are still owed it."""
     settings, council = request.site.auth.settings, request.site.council()
 
     def work(tx: Change) -> bool:
@@ -207,8 +198,6 @@ def send(request: PageRequest) -> Response:
 
 
 def update(request: PageRequest) -> Response:
-    """Send an update of the paper to the bodies that have it."""
-
     def work(tx: Change) -> bool:
         paper, terms = get_paper(tx.connection, request), _terms(tx.connection, request)
         operations.update(
@@ -224,7 +213,6 @@ def update(request: PageRequest) -> Response:
 
 
 def update_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form for an update, filled with the terms on which the paper was sent."""
     paper = get_paper(request.db, request)
     axis, sent = offer(request.db, request, paper), operations.as_sent(request.db, paper.id)
     if axis["hindered"] or not (sent and axis["holders"]):
@@ -235,7 +223,6 @@ def update_page(request: PageRequest, error: UserError | None = None) -> Respons
 
 
 def _terms(connection: Connection, request: PageRequest) -> operations.Terms:
-    """Read the deadline, the urgency and the cited documents from the form."""
     raw_value, urgency = to_iso_date(request.form.get("due", "")), request.form.get("urgency", "")
     due = date.fromisoformat(raw_value) if raw_value else None
     if due and due < localtime(request.now).date():
@@ -273,7 +260,6 @@ def _cite_sent(connection: Connection, request: PageRequest, paper: int) -> Docu
 
 
 def recall(request: PageRequest) -> Response:
-    """Ask for a reason, then recall the paper from all bodies."""
     paper = get_paper(request.db, request)
     about = f"{paper.notation} {heading_of(paper.series, paper.title)}"
     return confirm_action(

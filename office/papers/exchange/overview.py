@@ -1,10 +1,4 @@
-"""The lists of what has come and gone by the axis, and what of it waits for the clerk.
-
-The axis is the government's service that carries documents between bodies. A package is one XML
-message exchanged with another body: a document with its files, or a status that reports on a
-document. A round is one run of the job that fetches and posts packages. A package is unconfirmed if
-it was posted and no answer came.
-"""
+"""The lists of what has come and gone by the axis, and what of it waits for the clerk."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -67,8 +61,6 @@ VIEWS = {
 
 
 class LinkSummary(NamedTuple):
-    """What the pages show about the link to the axis."""
-
     queued: int  # packages that wait to leave
     busy: bool = True  # a round is due or under way
     reached_at: int | None = None
@@ -79,7 +71,6 @@ class LinkSummary(NamedTuple):
 
 
 def link_of(connection: Connection) -> LinkSummary:
-    """Return the state of the connection to the axis, and how many packages wait to leave."""
     state, queued = find_link(connection), count_of(connection, outbox, QUEUED, ~UNCONFIRMED)
     if state is None:
         return LinkSummary(queued)
@@ -95,7 +86,6 @@ def link_of(connection: Connection) -> LinkSummary:
 
 
 def page(request: PageRequest) -> Response:
-    """Show one of the lists in `VIEWS`, by default the packages that wait for the clerk."""
     view = next((value for value in VIEWS if value == request.query.get("view")), "waiting")
     counted = {value: select(func.count()).select_from(VIEWS[value].subquery()) for value in VIEWS}
     counts = {value: request.db.execute(counted[value]).scalar_one() for value in VIEWS}
@@ -132,7 +122,6 @@ def poll_now(request: PageRequest) -> Response:
 
 
 def waiting(request: PageRequest) -> int:
-    """Count the packages on which the clerk has to decide."""
     return count_of(request.db, inbox, TO_DECIDE)
 
 

@@ -1,8 +1,4 @@
-"""Reads the stored packages, and checks their files for viruses, secrecy and signatures.
-
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document.
-"""
+"""Reads the stored packages, and checks their files for viruses, secrecy and signatures."""
 
 from pathlib import Path
 
@@ -57,7 +53,6 @@ def unpack_all(job: Job) -> None:
 
 
 def copy_kept(settings: Settings, digest: str, folder: Path) -> Path:
-    """Copy a stored file into a folder, and return its path there."""
     with store_errors(), (folder / digest).open("wb") as copy:
         copy.writelines(open_store(settings).read(storage_key(digest)))
     return folder / digest
@@ -111,7 +106,6 @@ def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
 
 
 def _scan(job: Job, attachment: Attachment) -> None:
-    """Raise BadPackage if an attachment has a virus."""
     try:
         with attachment.open() as content:
             viruses.scan(job.settings, content)

@@ -1,9 +1,7 @@
 """Follows a sent paper at each body, and keeps the outgoing register in step.
 
-A copy is the row that tracks a sent paper at one body. Its `status` is the last code that the body
-has reported, and `recall` how our request to have the paper back stands. A line is one recipient in
-the register, and may mean several bodies. The axis is the government's service that carries
-documents between bodies.
+Its `status` is the last code that the body has reported, and `recall` how our request to have the
+paper back stands.
 """
 
 from collections.abc import Collection, Sequence

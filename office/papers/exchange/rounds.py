@@ -1,11 +1,4 @@
-"""The only job that carries packages. It runs on one worker at a time, which keeps the order.
-
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. The axis is the government's service that carries documents between
-bodies. An end is the transport by which we exchange packages, such as the axis's API or a shared
-folder. A round is one run of this job: it fetches, reads and posts. To settle a package is to tell
-the axis that it can take it off our list.
-"""
+"""The only job that carries packages. It runs on one worker at a time, which keeps the order."""
 
 import logging
 from collections.abc import Callable

@@ -1,7 +1,4 @@
-"""The temporary folder for a package's files. It is not in /tmp, which may be memory.
-
-A package is one message exchanged with another body.
-"""
+"""The temporary folder for a package's files. It is not in /tmp, which may be memory."""
 
 import shutil
 from collections.abc import Iterator
@@ -16,7 +13,6 @@ FOLDER = "exchange-scratch"
 
 @contextmanager
 def scratch(settings: Settings) -> Iterator[Path]:
-    """Provide a new temporary folder, and remove it afterwards."""
     (settings.data_dir / FOLDER).mkdir(mode=0o700, exist_ok=True)
     with TemporaryDirectory(dir=settings.data_dir / FOLDER) as folder:
         yield Path(folder)

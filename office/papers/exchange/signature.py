@@ -1,8 +1,6 @@
 """The result of checking a package's own XML signature.
 
 It is only shown. Trust in a document comes from the signatures of its PDFs.
-
-A package is the XML message in which a document arrives from another body.
 """
 
 from enum import StrEnum, auto

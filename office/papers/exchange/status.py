@@ -1,10 +1,4 @@
-"""Describes how a sent paper stands, for the register and for the exchange's pages.
-
-The axis is the government's service that carries documents between bodies. A copy is the row that
-tracks a sent paper at one body. A line is one recipient in the outgoing register, and may mean
-several bodies. A copy's `recall` is "13" while we ask for the paper back, "15" if the body agreed,
-and "16" if it refused.
-"""
+"""Describes how a sent paper stands, for the register and for the exchange's pages."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

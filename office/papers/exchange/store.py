@@ -1,8 +1,4 @@
-"""Loads the packages in the inbox, their files, and the state of the link to the axis.
-
-A package is one message received from another body. The axis is the government's service that
-carries documents between bodies.
-"""
+"""Loads the packages in the inbox, their files, and the state of the link to the axis."""
 
 from sqlalchemy import ColumnElement, Connection, select
 
@@ -18,12 +14,10 @@ from office.papers.exchange.tables import (
 
 
 def find_incoming(connection: Connection, **columns: object) -> InboxMessage | None:
-    """Return a package of the inbox whose columns have these values, or None."""
     return fetch_first(connection, InboxMessage, select(inbox).filter_by(**columns))
 
 
 def list_incoming(connection: Connection, *conditions: ColumnElement[bool]) -> list[InboxMessage]:
-    """Return the packages of the inbox that meet all conditions, the oldest first."""
     query = select(inbox).where(*conditions).order_by(inbox.c.id)
     return fetch_all(connection, InboxMessage, query)
 

@@ -1,10 +1,6 @@
 """The tables of the inbox and the outbox.
 
 Unlike the registers they are not logged, so that a state secret can be erased from them.
-
-The axis is the government's service that carries documents between bodies. A package is one XML
-message exchanged with another body: a document with its files, or a status that reports on a
-document.
 """
 
 from datetime import date
@@ -47,8 +43,6 @@ class Fault(TypedDict):
 
 
 class State(StrEnum):
-    """What has become of a package in the inbox."""
-
     UNFETCHED = auto()  # the axis lists it, but has not handed it over
     UNREAD = auto()
     WAITING = auto()  # for the clerk
@@ -99,8 +93,6 @@ inbox = Table(
 
 
 class InboxMessage(Record, frozen=True):
-    """A package that came in through the document exchange."""
-
     stored_in = inbox
 
     id: int
@@ -151,8 +143,6 @@ enclosures = Table(
 
 
 class Enclosure(Record, frozen=True):
-    """A file that came in a package."""
-
     stored_in = enclosures
 
     id: int
@@ -189,8 +179,6 @@ outbox = Table(
 
 
 class OutboxMessage(Record, frozen=True):
-    """A package that goes out through the document exchange."""
-
     stored_in = outbox
 
     id: int
@@ -239,8 +227,6 @@ copies = Table(
 
 
 class PaperCopy(Record, frozen=True):
-    """What has become of a sent paper at one body."""
-
     stored_in = copies
 
     id: int
@@ -320,8 +306,6 @@ listed = Table(
 
 
 class ListedBody(Record, frozen=True):
-    """A body as the axis lists it."""
-
     stored_in = listed
 
     code: str

@@ -1,7 +1,4 @@
-"""Verifies a package's XML signature. It asks no server and opens no address that it names.
-
-A package is the XML message in which a document arrives from another body.
-"""
+"""Verifies a package's XML signature. It asks no server and opens no address that it names."""
 
 import asyncio
 import re

@@ -26,7 +26,6 @@ READING_KINDS = frozenset(INSIDE_KINDS) - {"delegation"}
 
 
 def page(request: PageRequest) -> Response:
-    """Show or save the form that assigns a paper."""
     people, paper = _readers(request), book.get_paper(request.db, request)
 
     def read(connection: Connection) -> AssignmentForm:

@@ -1,7 +1,6 @@
 """Writes the incoming register: new entries, imports from an older book, and assignments.
 
-A serial (số đến) is the number that a paper gets on arrival, counted anew each year. The handler is
-whoever deals with it, by name, and the assignee is their account.
+The handler is whoever deals with it, by name, and the assignee is their account.
 """
 
 from collections.abc import Mapping

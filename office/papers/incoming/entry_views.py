@@ -38,7 +38,6 @@ def new(request: PageRequest) -> Response:
 
 
 def _new_form(request: PageRequest) -> PaperForm:
-    """Build the form with what was posted, or else with today as the day of arrival."""
     today = localtime(request.now).date()
     form = PaperForm(
         request.user.language, request.form or None, None if request.form else {"arrived": today}
@@ -61,8 +60,6 @@ def _enter(request: PageRequest, tx: Change, form: PaperForm) -> int | None:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save the form that corrects an entry."""
-
     def read(connection: Connection) -> PaperForm:
         stored = book.get_paper(connection, request).as_dict()
         form = PaperForm(request.user.language, request.form or None, stored)

@@ -92,8 +92,6 @@ class PaperForm(ArrivalForm):
 
 
 class BookForm(ArrivalForm):
-    """A line of a book that was kept in a spreadsheet or in Word."""
-
     serial = SerialField("incoming.serial", required=True)
     arrived = DateField("incoming.arrived", required=True)
     sender = TextField("incoming.sender", required=True)
@@ -128,7 +126,6 @@ class AssignmentForm(Form):
             raise Invalid(field, "incoming.due_earlier")
 
     def validate(self, *args: Any, **more: Any) -> bool:
-        """Validate the fields, and require an assignee or a handler."""
         good = super().validate(*args, **more)
         if not (self.assignee.data or self.handler.data):
             self.assignee.errors = [str(Invalid(self.assignee, "incoming.nobody"))]

@@ -1,8 +1,4 @@
-"""Hands over the incoming papers of somebody who leaves.
-
-When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
-`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it.
-"""
+"""Hands over the incoming papers of somebody who leaves."""
 
 from collections.abc import Iterator
 
@@ -22,7 +18,6 @@ _POSSIBLE_HANDLERS = Policy(all=READ.allowed)
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the papers that are assigned to the leaver and not yet done."""
     query = select(incoming).filter_by(assignee=departure.person, state=State.ASSIGNED)
     able = departure.able(_POSSIBLE_HANDLERS)
     for paper in fetch_all(connection, IncomingPaper, query.order_by(incoming.c.id)):
@@ -45,7 +40,6 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
 
 
 def _take_back(tx: Change, _: Departure, id: str) -> None:
-    """Make a paper unassigned again."""
     paper = book.read_paper(tx.connection, int(id))
     book.amend(tx, paper, state=State.NEW, assignee="", handler="", receipt="", passed_on=None)
 

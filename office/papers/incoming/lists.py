@@ -68,12 +68,10 @@ JOBS = (PRINTER.job, IMPORTER.job, UNDOING.job)
 
 
 def readable(request: PageRequest) -> ColumnElement[bool]:
-    """Match the papers that the user may read."""
     return permitted(actor_of(request), READ, incoming)
 
 
 def hit_of(row: Row[Any]) -> Hit:
-    """Describe a paper as a search result."""
     paper = IncomingPaper.from_row(row)
     returned = STATE.show(paper.state, "vi") if paper.state == State.RETURNED else ""
     title = joined(returned, paper.notation and f"Số {paper.notation}", paper.title)
@@ -82,13 +80,11 @@ def hit_of(row: Row[Any]) -> Hit:
 
 
 def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Tab]:
-    """Yield the register's tab, with the count of the year's papers that the user may read."""
     count = count_of(connection, incoming, incoming.c.year == year, readable(request))
     yield Tab("incoming.title", path_of(request, IN, year), count)
 
 
 def book(request: PageRequest) -> Response:
-    """Show the papers of the chosen year."""
     visible = readable(request) & (incoming.c.year == year_of(request))
     values = page_of(request, BOOK, visible, JOBS)
     values |= {
@@ -101,7 +97,6 @@ def book(request: PageRequest) -> Response:
 
 
 def undo_import(request: PageRequest) -> Response:
-    """Start the job that undoes one of the user's imports."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         changes = undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person

@@ -37,7 +37,6 @@ HISTORY_COLUMNS = (
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show a paper with its files, signatures and history, and why an action was refused."""
     paper = book.get_paper(request.db, request)
     story = format_history(request, incoming, paper.id, HISTORY_COLUMNS)
     in_tasks = count_of(request.db, incoming, incoming.c.id == paper.id, has_open_work())
@@ -65,8 +64,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Acknowledge receipt of a paper, or mark it as done."""
-
     def work(tx: Change) -> int:
         paper = book.get_paper(tx.connection, request)
         if paper.state not in (State.NEW, State.ASSIGNED):
@@ -98,8 +95,6 @@ def check_again(request: PageRequest) -> Response:
 
 
 def give_back(request: PageRequest) -> Response:
-    """Ask for a reason, then mark the paper as returned to its sender."""
-
     def mark_returned(tx: Change, reason: str) -> None:
         book.amend(tx, book.get_paper(tx.connection, request), state=State.RETURNED, outcome=reason)
 
@@ -111,7 +106,6 @@ def give_back(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
-    """Ask for confirmation, then erase the paper's text and files as a state secret."""
     paper = _get_paper(request)
 
     def erase_paper(tx: Change, _: str) -> None:
@@ -121,7 +115,6 @@ def erase(request: PageRequest) -> Response:
 
 
 def erase_secret(tx: Change, id: int) -> None:
-    """Erase a paper's text and files, and mark it as returned."""
     blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
     digests = erase_entry(tx, incoming, id, title=NO_NAME, **blank)
     erase_subjects(tx, [f"document:{id}"])

@@ -88,7 +88,6 @@ def report_on(settings: Settings, digest: str) -> StoredReport:
 
 
 def store_report(connection: Connection, digest: str, report: StoredReport) -> None:
-    """Store the report on a PDF, replacing any earlier one."""
     connection.execute(checks.delete().filter_by(digest=digest))
     connection.execute(checks.insert().values(digest=digest, report=report))
 

@@ -83,8 +83,6 @@ incoming = Table(
 
 
 class IncomingPaper(Record, frozen=True):
-    """A paper in the register of incoming documents."""
-
     stored_in = incoming
 
     id: int

@@ -1,8 +1,4 @@
-"""Types a paper or its correction into the register, and edits an entry.
-
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`.
-"""
+"""Types a paper or its correction into the register, and edits an entry."""
 
 from collections.abc import Callable
 from functools import partial
@@ -32,7 +28,6 @@ FIXED_BY_SIGNERS = ("title", "signer", "secrecy")
 
 
 def form(request: PageRequest) -> Response:
-    """Show or save the form that enters a new paper, or edits the one in the path."""
     if paper_id := save_form(request, partial(_entry_form, request), partial(_save, request)):
         return request.redirect(f"{OUT}/{paper_id}")
     if "id" in request.path:
@@ -41,8 +36,6 @@ def form(request: PageRequest) -> Response:
 
 
 def correct(request: PageRequest) -> Response:
-    """Show or save the form for a paper that replaces an issued one, filled from that one."""
-
     def build_form(connection: Connection) -> PaperForm:
         paper = get_paper(connection, request)
         if not is_typed(paper):
@@ -81,7 +74,6 @@ def _render(
 def _build_form(
     request: PageRequest, connection: Connection, paper: OutgoingPaper | None
 ) -> PaperForm:
-    """Build the form with what was posted, or else with the paper's stored values."""
     issuers, stored = issuer_names(connection, request.user.language, request.today), None
     if paper:
         series = {"type": type_of(paper.series), "body": body_of(paper.series)}
@@ -90,7 +82,6 @@ def _build_form(
 
 
 def _entry_form(request: PageRequest, connection: Connection) -> PaperForm:
-    """Build the form for a new paper, or for the path's paper without its fixed fields."""
     if "id" not in request.path:
         return _build_form(request, connection, None)
     paper = get_paper(connection, request)
@@ -116,7 +107,6 @@ def _columns_from(filled: PaperForm) -> Values:
 
 
 def _save(request: PageRequest, tx: Change, filled: PaperForm) -> int:
-    """Enter a new paper or amend the one in the path, and return its id."""
     values = _columns_from(filled)
     if "id" not in request.path:
         return operations.enter(tx, values, request.session.person)

@@ -1,7 +1,6 @@
 """Finds the letters of correction that need not be sent, because their paper was annulled.
 
-An erratum is a letter that corrects mistakes in an issued paper. A paper's `subject` is the key of
-what it was written for; `correction:12` is that of a paper which replaces row 12.
+An erratum is a letter that corrects mistakes in an issued paper.
 """
 
 from sqlalchemy import Connection, Text, cast, select

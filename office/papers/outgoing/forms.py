@@ -1,8 +1,4 @@
-"""The forms for an outgoing paper, for the start of a number series, and for bodies' codes.
-
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of a body in it.
-"""
+"""The forms for an outgoing paper, for the start of a number series, and for bodies' codes."""
 
 import re
 from collections.abc import Mapping
@@ -29,8 +25,6 @@ HIGHEST = 99_999
 
 
 class CodeField(TextField):
-    """The code of a body or a drafter in a notation, such as `HĐND` or `VP`."""
-
     longest = 30
 
     def parse(self, raw_value: str) -> str:
@@ -40,8 +34,6 @@ class CodeField(TextField):
 
 
 class CountField(NumberField):
-    """A number of at most `HIGHEST`."""
-
     def parse(self, raw_value: str) -> int:
         if (count := super().parse(raw_value)) > HIGHEST:
             raise Invalid(self, "outgoing.too_high", limit=HIGHEST)
@@ -81,8 +73,6 @@ class IssuerField(ChoiceField):
 
 
 class SeriesForm(Form):
-    """Chooses a number series by the type of paper and the issuing body."""
-
     type = ChoiceField("outgoing.type", TYPES, required=True)
     body = IssuerField("outgoing.body", default=COUNCIL)
 

@@ -1,8 +1,6 @@
 """Handles the papers that wait for the signature of somebody who leaves.
 
 The signer's name is printed on them, so nobody else can sign instead.
-
-The hand-over page lists each as a `Held`; `lost` says that the leaver can no longer keep it.
 """
 
 from collections.abc import Iterator

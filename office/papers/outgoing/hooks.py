@@ -87,5 +87,4 @@ WITHHELD_PAPERS: Hook[Select[Any]] = Hook(Reach.SECRECY)
 
 
 def delivery_channel() -> DeliveryChannel | None:
-    """Return the channel that sends outgoing papers, if a slice has one."""
     return next(iter(implementations_of(DELIVERY_CHANNEL)), None)

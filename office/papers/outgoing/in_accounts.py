@@ -1,6 +1,5 @@
 """Puts an issued paper into the accounts of the council's own people to whom it is addressed.
 
-"Nơi nhận" is the list of recipients at the foot of a paper. Each of its lines is tracked as a copy.
 An addressee is the set of people of one body, or one person alone.
 """
 
@@ -124,7 +123,6 @@ def queue_delivery(tx: Change, paper: OutgoingPaper) -> None:
 
 
 def _unsent_ids(connection: Connection, paper: int) -> dict[str, int]:
-    """Return the ids of the recipients to whom the paper is still unsent, by name."""
     copies = recipients_of(connection, paper)
     return {copy.name: copy.id for copy in copies if copy.state == Delivery.UNSENT}
 

@@ -1,7 +1,7 @@
 """The bodies that issue papers, each with its letterhead, number series, signer and seal.
 
 An issuer's key is its kind, such as `council` or `office`, or for a committee or group also its
-unit's id: `committee:3`. A series is a run of paper numbers.
+unit's id: `committee:3`.
 """
 
 from collections.abc import Mapping
@@ -31,7 +31,6 @@ class Issuer(Struct, frozen=True):
 
     @property
     def kind(self) -> str:
-        """The kind of body, such as `committee` for the key `committee:3`."""
         return Subject.parse(self.key).kind
 
     @property
@@ -56,7 +55,6 @@ class Issuer(Struct, frozen=True):
         return place_of(self.council)
 
     def series(self, type: str) -> str:
-        """Return the key of this body's number series for a type of paper."""
         return series_of(self.key, type)
 
     def signer(self, name: str, person: str = "", *, deputy: bool = False) -> Signer:

@@ -1,8 +1,6 @@
 """The outgoing register's three tabs, its strip with the next numbers, and its printed form.
 
-The tabs list the numbered papers, those that wait, and those that a recipient refused. A series is
-one issuing body's yearly run of numbers for one type of paper. A notation is the number as it is
-printed, such as `25/NQ-HĐND`.
+The tabs list the numbered papers, those that wait, and those that a recipient refused.
 """
 
 from collections.abc import Collection, Iterator
@@ -103,7 +101,6 @@ def numbered_in(year: int) -> ColumnElement[bool]:
 
 
 def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Tab]:
-    """Yield the register's three tabs with their counts, if the user may read it."""
     if not may(actor_of(request), OVERSEE, None):
         return
     listed = known(request)
@@ -116,7 +113,6 @@ def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Ta
 
 
 def book(request: PageRequest) -> Response:
-    """Show the papers that were numbered in the chosen year."""
     return _render_page(request, BOOK, numbered_in(year_of(request)), "book")
 
 
@@ -141,7 +137,6 @@ def waiting_context(
 
 
 def refused(request: PageRequest) -> Response:
-    """Show the issued papers that a recipient has refused."""
     return _render_page(request, BOOK, with_delivery(Delivery.REFUSED) & known(request), "refused")
 
 
@@ -170,7 +165,6 @@ def _context(
 
 
 def _with_issuers(request: PageRequest, listed: Book) -> Book:
-    """Return the list with the names of all issuing bodies in its filter."""
     named = replace(ISSUER, titles=issuer_names(request.db, request.user.language, date.min))
     return replace(
         listed, filters=tuple(named if column is ISSUER else column for column in listed.filters)
@@ -178,14 +172,11 @@ def _with_issuers(request: PageRequest, listed: Book) -> Book:
 
 
 def print_book(request: PageRequest) -> Response:
-    """Start the job that prints a year of the register."""
     listing = _with_issuers(request, BOOK)
     return replace(PRINTER, listing=listing).start(request)
 
 
 class _ReadyCount(Record, frozen=True):
-    """How many papers of one state and series wait for a number."""
-
     state: str
     series: str
     papers: int

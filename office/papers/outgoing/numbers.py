@@ -1,8 +1,4 @@
-"""The pages that set the bodies' codes, and the number from which each series continues.
-
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it.
-"""
+"""The pages that set the bodies' codes, and the number from which each series continues."""
 
 import re
 from collections.abc import Iterable
@@ -83,7 +79,6 @@ def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
 
 
 def numbers(request: PageRequest) -> Response:
-    """Show the next number of each series, and save where a series continues."""
     today = localtime(request.now).date()
     numbered = select(outgoing.c.series).filter_by(year=today.year).where(outgoing.c.number > 0)
 
@@ -119,8 +114,6 @@ def numbers(request: PageRequest) -> Response:
 
 
 def body_codes(request: PageRequest) -> Response:
-    """Show or save the codes that the issuing bodies have in notations."""
-
     def read(connection: Connection) -> CodesForm:
         issuers = issuer_names(connection, request.user.language, request.today)
         return codes_form(request.user.language, request.form, codes_of(connection), issuers)

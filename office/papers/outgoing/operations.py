@@ -1,9 +1,6 @@
 """Takes an outgoing paper through signing, numbering and issue, or returns or annuls it.
 
-Each step is one transaction, so a crash never leaves it half done. A paper's subject is the key of
-what it was written for, such as `minutes:3`. Each submission of it is a row of its own, an edition.
-An `Allotment` is the next free number of a series. A slice is a package of the office, which may
-register hooks for these steps.
+Each step is one transaction, so a crash never leaves it half done.
 """
 
 from collections.abc import Mapping, Sequence
@@ -131,7 +128,6 @@ def check_issuing(office: Engine, settings: Settings, paper: OutgoingPaper) -> N
 
 
 def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:
-    """Return what the slices want a signer to know about a paper."""
     return [note for hook in implementations_of(SIGNING_NOTES) for note in hook(request, paper)]
 
 
@@ -246,7 +242,6 @@ def insert_paper(tx: Change, values: Values) -> int:
 
 
 def _derived_columns(values: Values) -> dict[str, str]:
-    """Compute the columns that follow from a paper's others."""
     return derived_values(outgoing, values) | {"kind": kind_of(values["series"])}
 
 

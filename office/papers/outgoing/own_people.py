@@ -1,7 +1,6 @@
 """Finds the council's own people whom a line of "Nơi nhận" means.
 
-"Nơi nhận" is the list of recipients at the foot of a paper. Names are compared in lower case
-without diacritics.
+Names are compared in lower case without diacritics.
 """
 
 import re

@@ -1,8 +1,4 @@
-"""The clerk's actions on a paper in the register: number, issue, send, annul, withdraw, erase.
-
-An entered paper was written elsewhere and only typed into the register. A submitted one was made
-here and sent for signing.
-"""
+"""The clerk's actions on a paper in the register: number, issue, send, annul, withdraw, erase."""
 
 from collections.abc import Callable, Collection
 from datetime import date
@@ -105,7 +101,6 @@ def _issue_with_scan(tx: Change, request: PageRequest, paper: OutgoingPaper) -> 
 
 
 def _record_delivery(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
-    """Record the posted state and day for the ticked recipients."""
     ticked, today = parse_ids(request.form_lists.get("row", ())), localtime(tx.now).date()
     copies = [
         recipient for recipient in recipients_of(tx.connection, paper.id) if recipient.id in ticked
@@ -125,7 +120,6 @@ def _record_delivery(tx: Change, request: PageRequest, paper: OutgoingPaper) -> 
 
 
 def _add_recipients(tx: Change, request: PageRequest, paper: OutgoingPaper) -> None:
-    """Add the typed recipients to an issued paper."""
     if paper.state != State.ISSUED:
         raise UserError("outgoing.moved_on")
     add_recipients(tx, paper.id, addressees(read_remark(request, "name").split(";"))[0])
@@ -141,7 +135,6 @@ STEPS: dict[str, Callable[[Change, PageRequest, OutgoingPaper], None]] = {
 
 
 def annul(request: PageRequest) -> Response:
-    """Ask for a reason, then annul the paper's number."""
     paper, about = _get_paper(request)
     return confirm_action(
         request,
@@ -153,7 +146,6 @@ def annul(request: PageRequest) -> Response:
 
 
 def withdraw(request: PageRequest) -> Response:
-    """Ask for a reason, then withdraw an entered paper that has no number yet."""
     paper, about = _get_paper(request, entered=True)
     return confirm_action(
         request,
@@ -165,7 +157,6 @@ def withdraw(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
-    """Ask for confirmation, then erase the text and files of an entered paper as a state secret."""
     paper, about = _get_paper(request, entered=True)
 
     def erase_paper(tx: Change, _: str) -> None:
@@ -175,7 +166,6 @@ def erase(request: PageRequest) -> Response:
 
 
 def erase_secret(tx: Change, id: int) -> None:
-    """Erase an entered paper's text and files."""
     _erase(tx, id, title=NO_NAME)
     operations.amend(tx, or_404(find_paper(tx.connection, id)))
 

@@ -1,8 +1,4 @@
-"""Reads the outgoing register for a user, who sees every number but not every paper's text.
-
-A paper's subject is the key of what it was written for, such as `minutes:3`. A copy is the paper as
-it goes to one recipient. The channel is the electronic exchange of documents with other bodies.
-"""
+"""Reads the outgoing register for a user, who sees every number but not every paper's text."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -52,8 +48,6 @@ ON_SECRET_ITEM = exists().where(outgoing.c.subject == _SECRET)
 
 
 class RegisterLine(OutgoingPaper, frozen=True):
-    """A paper with everything that the register's columns show of it."""
-
     withheld: bool  # the user may see only its number
     heading: str
     deliveries: list[PaperRecipient]
@@ -163,7 +157,6 @@ def heading_of(series: str, title: str) -> str:
 
 
 def hit_of(row: Row[Any]) -> Hit:
-    """Describe a paper as a search result."""
     paper = OutgoingPaper.from_row(row)
     title = joined(paper.notation and f"Số {paper.notation}", heading_of(paper.series, paper.title))
     return Hit(title, f"{OUT}/{paper.id}", joined(paper.signer, paper.note), day=paper.day)

@@ -1,8 +1,4 @@
-"""Records a paper as sent to the recipients who got it by mail, in an account or in a dossier.
-
-"Nơi nhận" is the list of recipients at the foot of a paper. A copy is the row that tracks delivery
-to one of them. A dossier is the set of documents that delegates get for a session.
-"""
+"""Records a paper as sent to the recipients who got it by mail, in an account or in a dossier."""
 
 import re
 from collections.abc import Collection
@@ -83,7 +79,6 @@ def _note_shown(job: Job[ShownArgs]) -> None:
 
 
 def _note_in_job(job: Job, paper: int, names: Collection[str], how: str) -> None:
-    """Record the unsent copies for these bodies as sent, in a change of its own."""
     with change(job.office, HUB, job.now) as tx:
         note_sent(tx, unsent_copies(tx.connection, paper, names), how)
 

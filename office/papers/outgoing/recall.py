@@ -1,7 +1,4 @@
-"""Annuls a number and takes its paper out of the dossiers in which delegates read it.
-
-A dossier is the set of documents for a session.
-"""
+"""Annuls a number and takes its paper out of the dossiers in which delegates read it."""
 
 from hub.catalogue import text
 from office.kit.changes import Change

@@ -1,8 +1,4 @@
-"""The recipients of an issued paper: when it was sent to each, and received or refused.
-
-"Nơi nhận" is the list of recipients at the foot of a paper. A copy is the paper as it goes to one
-of them.
-"""
+"""The recipients of an issued paper: when it was sent to each, and received or refused."""
 
 import re
 from collections.abc import Collection, Iterable
@@ -28,8 +24,6 @@ _KEPT = re.compile(r"lưu\s*(?::|\s(?=VT\b))\s*(.*)", re.IGNORECASE)
 
 
 class Delivery(StrEnum):
-    """How far one recipient's copy has come."""
-
     UNSENT = auto()
     SENT = auto()
     RECEIVED = auto()
@@ -72,7 +66,6 @@ def recipients_of(connection: Connection, paper: int) -> list[PaperRecipient]:
 def deliveries_of(
     connection: Connection, papers: Collection[int]
 ) -> dict[int, list[PaperRecipient]]:
-    """Return the recipients of each of these papers, by the paper's id."""
     by_paper: dict[int, list[PaperRecipient]] = {paper: [] for paper in papers}
     query = select(deliveries).where(deliveries.c.outgoing.in_(papers)).order_by(deliveries.c.id)
     for recipient in fetch_all(connection, PaperRecipient, query):

@@ -1,8 +1,6 @@
 """Loads what a paper's page shows from the outgoing register.
 
-The channel is the electronic exchange of documents with other bodies. `Routes` say how the paper
-will reach each recipient. A paper signed in ink is numbered first, and issued once its scan is
-uploaded.
+A paper signed in ink is numbered first, and issued once its scan is uploaded.
 """
 
 from collections.abc import Mapping
@@ -169,7 +167,6 @@ def load_entry(
 
 
 def _other_papers(request: PageRequest, paper: OutgoingPaper) -> list[OtherPaper]:
-    """Load the meeting's other papers that are at the same step as this one."""
     rows = at_same_step(request, paper)
     return [_other_paper(request, row) for row in rows]
 

@@ -2,8 +2,7 @@
 
 An upload that is the paper's own PDF with digital signatures goes to the hook `SIGNED_UPLOAD`.
 
-An upload's `finding` is what `_screen` returned for it. A dossier is the set of documents that
-delegates get for a session; it may hold a copy of the scan as a document's version.
+An upload's `finding` is what `_screen` returned for it.
 """
 
 from collections.abc import Callable
@@ -184,7 +183,6 @@ def _file_scan(job: Job[PaperArgs]) -> None:
 
 
 def _attached_to(paper: int) -> ColumnElement[bool]:
-    """Match a paper's attachments that have not been removed."""
     of_paper = (attachments.c.table_name == outgoing.name) & (attachments.c.row_id == str(paper))
     return of_paper & attachments.c.removed_at.is_(None)
 

@@ -1,7 +1,6 @@
 """Finds how an outgoing paper will reach each recipient, and sends it when its scan is uploaded.
 
-The clerk ticks the ways of sending on the upload form. "Nơi nhận" is the list of recipients at the
-foot of a paper. The channel is the electronic exchange of documents with other bodies.
+The clerk ticks the ways of sending on the upload form.
 """
 
 from collections.abc import Collection

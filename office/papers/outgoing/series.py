@@ -1,8 +1,6 @@
 """Yearly series of numbers. The next one follows from the register, so none is skipped.
 
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it. A typed number
-is one that another module has recorded for a paper issued outside the register.
+A typed number is one that another module has recorded for a paper issued outside the register.
 """
 
 import re
@@ -114,7 +112,6 @@ def workspace_of(series: str) -> str:
 
 
 def body_of(series: str) -> str:
-    """Return the key of the body that issues a series."""
     return series.rpartition("/")[0] or COUNCIL
 
 
@@ -252,7 +249,6 @@ def next_numbers(
     *,
     after: int = 0,
 ) -> list[Allotment]:
-    """Return `next_number` for each series."""
     # Annulled numbers are skipped below. Counting on from them would keep a mistyped start.
     highest = select(outgoing.c.series, func.max(outgoing.c.number)).where(
         outgoing.c.series.in_(series_keys),

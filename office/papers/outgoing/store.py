@@ -9,12 +9,10 @@ from office.papers.outgoing.tables import OutgoingPaper, outgoing
 def find_paper(
     connection: Connection, id: int, *conditions: ColumnElement[bool]
 ) -> OutgoingPaper | None:
-    """Return the paper with this id, or None if there is none or it fails a condition."""
     query = select(outgoing).filter_by(id=id).where(*conditions)
     return fetch_first(connection, OutgoingPaper, query)
 
 
 def list_papers(connection: Connection, *conditions: ColumnElement[bool]) -> list[OutgoingPaper]:
-    """Return the papers that meet all conditions, the oldest first."""
     query = select(outgoing).where(*conditions).order_by(outgoing.c.id)
     return fetch_all(connection, OutgoingPaper, query)

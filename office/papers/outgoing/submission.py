@@ -1,7 +1,7 @@
 """Enters a paper that is to be signed. Only `office.papers.paperwork` calls it.
 
-A paper's subject is the key of what it was written for, such as `minutes:3`. `link` is the page it
-was submitted from, and `head` the digest of the session's journal that it rests on.
+`link` is the page it was submitted from, and `head` the digest of the session's journal that it
+rests on.
 """
 
 from msgspec import Struct, structs

@@ -1,10 +1,6 @@
 """The tables of the outgoing register.
 
 A row is one locked edition of a paper. A returned paper is submitted again as a new row.
-
-An edition is the paper's text as it was submitted for signing once. A paper's subject is the key of
-what it was written for, such as `minutes:3`. A series is one issuing body's yearly run of numbers
-for one type of paper. A notation is the number as it is printed, such as `25/NQ-HĐND`.
 """
 
 from datetime import date
@@ -119,8 +115,6 @@ signers = Table(
 
 
 class PaperSigner(Record, frozen=True):
-    """A person who signs a paper, and when they did so digitally."""
-
     stored_in = signers
 
     id: int

@@ -73,7 +73,6 @@ def _legible_text(page: RenderedPage) -> str:
 
 
 def _pairs(text: str) -> set[tuple[str, str]]:
-    """Return the pairs of neighbouring words in a text."""
     return set(pairwise(normalize_text(text).split()))
 
 

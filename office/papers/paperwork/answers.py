@@ -3,9 +3,6 @@
 The clerk may keep the paper's words, or ask for a value of the record to change. Such a request
 changes nothing until the paper is issued: the module then takes it, and makes the change by its own
 operation.
-
-The record is the office's stored data from which a paper is worded. A module is the feature that
-owns that data. A paper's subject is the key of what it is about, such as `bill:12`.
 """
 
 from collections.abc import Iterable

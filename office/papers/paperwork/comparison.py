@@ -1,10 +1,4 @@
-"""Compares a paper, as people have written it, with the paper as the record words it.
-
-The record is the office's stored data from which a paper is worded. A line is a paragraph or table,
-and its `Rule` says how far it may be changed. A difference's `Severity` says what must happen
-before the paper is submitted: from nothing (`WORDING`) to restoring the record's words (`FIXED`).
-Keys are a line's words in normal form.
-"""
+"""Compares a paper, as people have written it, with the paper as the record words it."""
 
 import re
 from collections import Counter
@@ -98,7 +92,6 @@ class Comparison:
         return blocks
 
     def restores_title(self, ids: Collection[str]) -> bool:
-        """Return whether the title's difference is among these ids."""
         return any(
             difference.part == "title" and difference.id in ids for difference in self.differences
         )
@@ -133,7 +126,6 @@ class Comparison:
         ]
 
     def _in_title(self) -> Iterator[Difference]:
-        """Yield the title's difference, if it has one."""
         recorded, written = self.titles
         if keys_of(recorded) == keys_of(written):
             return

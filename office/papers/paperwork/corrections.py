@@ -1,9 +1,7 @@
 """Corrects an issued paper by another of its type, which names it and replaces it.
 
-An edition is one version of a paper that was submitted for signature. A paper's subject is the key
-of what it is about, such as `bill:12`. A correction's subject names the edition that it corrects.
-The module that owns the first paper keeps referring to that one, so its hooks never see a
-correction.
+A correction's subject names the edition that it corrects. The module that owns the first paper
+keeps referring to that one, so its hooks never see a correction.
 """
 
 import re

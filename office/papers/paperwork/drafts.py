@@ -1,9 +1,6 @@
 """Defines the `PaperDraft` that a module returns for a paper, and finds the module that words it.
 
-A module is a feature of the office, and the record is its stored data. A paper has facts, which
-come from the record, and a text that a clerk may edit. A paper's subject is the key of what it is
-about, such as `bill:12`. An edition is one version of a paper that was submitted for signature. A
-sealed person is one whose name may not be stored in a paper.
+A paper has facts, which come from the record, and a text that a clerk may edit.
 """
 
 from collections.abc import Callable, Mapping

@@ -1,9 +1,7 @@
 """Edits a paper before it is submitted: in the browser, or by a file that was finished in Word.
 
-The record is the office's stored data from which a paper is worded. The proposal is that wording
-before anybody edits it. A question is a difference from the record that a clerk must answer. An
-`entered` paper names a person whose identity is protected (sealed), so its module decides what may
-be stored.
+The proposal is that wording before anybody edits it. An `entered` paper names a person whose
+identity is protected (sealed), so its module decides what may be stored.
 
 An answer may ask for the record to change. `paper.recorded` is then the draft as the record still
 is, and `paper.draft` the draft with those changes. `paper.stored` holds the clerk's own edits.
@@ -133,8 +131,6 @@ def add_recipients(request: PageRequest) -> Response:
 
 
 class _PaperTarget(WordTarget):
-    """Lets an uploaded Word file change a module's paper."""
-
     def __init__(self, paper: AssembledPaper) -> None:
         self.paper, self.path = paper, paper.path
 

@@ -3,9 +3,6 @@
 A module words a paper by filling the catalogue's sentences with bodies, people, dates, places and
 figures. So a drafted line is matched with its sentence again: the sentence's own words may be
 reworded, and all the others are the record's. A line without a sentence is the record's as a whole.
-
-The record is the office's stored data, and a fact is a run of words taken from it. The catalogue
-holds the software's standard sentences, with placeholders. A token is one word or figure.
 """
 
 import re

@@ -4,7 +4,7 @@ Every difference is offered. The file's `Origin` only decides which are proposed
 made in the file, and not those that were made here since it was downloaded.
 
 The origin is a note inside a downloaded file, with a fingerprint (mark) of each line's text and
-format at that time. A line is a paragraph, table or picture.
+format at that time.
 """
 
 from collections import Counter
@@ -125,7 +125,6 @@ class _Merge:
         self.kept = {*self.here_base.values(), *self.file_base.values()}
 
     def changes(self) -> Iterator[FileChange]:
-        """Yield all differences between the paper and the file, in their order."""
         in_file = {base: at for at, base in self.file_base.items()}
         common = [(at, in_file[base]) for at, base in self.here_base.items() if base in in_file]
         gaps = between(common, len(self.here), len(self.file))

@@ -2,10 +2,6 @@
 
 Only a hub writes to a journal, and a job without one may issue a paper. So the requests stay stored
 until `journal_updates.py` has made them.
-
-A request asks that a value of the meeting change to agree with the paper. An update is all the
-requests of one edition (a submitted version of a paper). The journal is the meeting's log of
-events, and a hub is the server process that runs meetings.
 """
 
 from collections.abc import Iterator
@@ -31,8 +27,6 @@ from office.papers.paperwork.tables import journal_updates
 
 
 class Refusal(Struct, frozen=True):
-    """A stored `UserError`."""
-
     reason: str
     values: dict[str, str | int] = {}
 
@@ -90,7 +84,6 @@ def _refusal(stored: str) -> Refusal | None:
 
 
 def queued_update(connection: Connection, paper: int) -> QueuedUpdate | None:
-    """Return the waiting update of the edition with this id, if it has one."""
     return next(iter(queued_updates(connection, journal_updates.c.paper == paper)), None)
 
 

@@ -1,10 +1,4 @@
-"""Checks a paper's requests against a meeting's journal, and makes them once it is issued.
-
-A request asks that a value of the meeting change to agree with the paper; it is overtaken if
-somebody has changed that value otherwise. An update is all the requests of one edition (a submitted
-version of a paper). The journal is the meeting's log of events. Only a hub, the server process that
-runs meetings, writes to it, by carrying out commands.
-"""
+"""Checks a paper's requests against a meeting's journal, and makes them once it is issued."""
 
 from collections.abc import Callable, Iterable, Mapping
 from hashlib import sha256
@@ -46,8 +40,6 @@ ONCE_ISSUED = {
 
 
 class Step(NamedTuple):
-    """A command, and the person in whose name it is sent."""
-
     person: str
     command: Command
 
@@ -64,8 +56,6 @@ class JournalRecord(NamedTuple):
 
 
 class Requester(NamedTuple):
-    """The roles of somebody who asked for a change."""
-
     standing: frozenset[Role] = frozenset()  # the account's own
     roles: frozenset[Role] = frozenset()  # in the meeting
 
@@ -133,7 +123,6 @@ class JournalUpdater:
         self._refused: dict[int, object] = {}  # not tried again until journal or rights change
 
     def run_once(self) -> None:
-        """Try each queued update once."""
         with self._site.office.connect() as connection:
             updates = queued_updates(connection)
         for update in updates:

@@ -1,8 +1,4 @@
-"""Finds the leaders who sign for the current workspace: the council or the delegation.
-
-The delegation is the province's group of National Assembly deputies. A capacity is the title
-printed above a signature.
-"""
+"""Finds the leaders who sign for the current workspace: the council or the delegation."""
 
 from msgspec.structs import replace
 

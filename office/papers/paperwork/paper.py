@@ -1,11 +1,6 @@
 """Joins a paper's draft, the user's edits and its edition into the paper that is shown.
 
-The record is the office's stored data from which a paper is worded. The draft is that wording:
-facts, which are fixed, and a text that may be edited. An edition is one version of a paper that was
-submitted for signature. A paper's subject is the key of what it is about, such as `bill:12`. A
-request is a clerk's wish that a value of the record change to agree with the paper. A `settled`
-paper went out without an edition. An `entered` one names a protected person, so the register gives
-it a number but keeps no file.
+The draft is that wording: facts, which are fixed, and a text that may be edited.
 """
 
 import re
@@ -44,8 +39,6 @@ _WORDING = ("title", "facts", "same_facts", "text", "quoted", "fields", "annexes
 
 @dataclass(frozen=True)
 class AssembledPaper:
-    """A paper as it is shown: its module's draft, the stored edits, and its last edition."""
-
     subject: str
     draft: PaperDraft
     issuer: Issuer
@@ -65,7 +58,6 @@ class AssembledPaper:
 
     @property
     def series(self) -> str:
-        """The series in which the register numbers it."""
         return self.issuer.series(self.draft.type)
 
     @property
@@ -84,7 +76,6 @@ class AssembledPaper:
 
     @property
     def corrects(self) -> bool:
-        """Whether it is the correction of an issued paper."""
         return self.subject.startswith(f"{CORRECTION}:")
 
     @property
@@ -162,7 +153,6 @@ class AssembledPaper:
 
     @cached_property
     def review(self) -> Review:
-        """How it differs from the record, and what was answered on that."""
         answers, draft = decode_answers(self.stored.answers), self.draft
         if self.edition and self.locked and self.edition.state not in UNISSUED:
             answers = Answers(kept=answers.kept)  # its module has taken the requests

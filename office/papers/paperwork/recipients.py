@@ -50,7 +50,6 @@ def _is_same_body(name: str, other: str) -> bool:
 
 
 def _shortened(words: str) -> str:
-    """Abbreviate "Ủy ban nhân dân" and "Hội đồng nhân dân"."""
     for short, long in _LONG_NAMES.items():
         words = re.sub(long, short, words)
     return words

@@ -1,9 +1,7 @@
 """The questions on a paper's differences from the record, and the form that answers them.
 
-The record is the office's stored data from which a paper is worded. A question is a difference that
-a clerk must answer before submitting: keep it, restore the record's words, or make a request. A
-request asks that a field of the record change once the paper is issued. An offer is a field that
-the form proposes for such a request.
+A question is a difference that a clerk must answer before submitting: keep it, restore the record's
+words, or make a request.
 """
 
 import re
@@ -76,7 +74,6 @@ class Review:
 
     @property
     def kept(self) -> list[Difference]:
-        """The differences that the clerk has confirmed."""
         return [difference for difference in self.differences if self._is_kept(difference)]
 
     @property
@@ -110,7 +107,6 @@ class Review:
         return Severity.WORDING < difference.severity < Severity.CHANGED
 
     def _is_kept(self, difference: Difference) -> bool:
-        """Return whether a clerk has confirmed a difference that may be confirmed."""
         return self.may_keep(difference) and difference.id in self.answers.kept
 
     def offers(self, difference: Difference) -> list[Offer]:
@@ -198,7 +194,6 @@ def describe_request(language: str, request: ChangeRequest) -> str:
 
 
 def _format_value(type: str, value: str) -> str:
-    """Format a field's value for display on one line."""
     return format_days_off(value) if type == "date" else "; ".join(value.splitlines())
 
 

@@ -1,8 +1,6 @@
 """Judges whether other words for a line of the record still say the same.
 
-The record is the office's stored data from which a paper is worded, and a fact is a run of words
-taken from it. A token is one word or figure, and its key is its normal form. A specific token is a
-figure, a name or a negation.
+A specific token is a figure, a name or a negation.
 """
 
 import re

@@ -1,9 +1,4 @@
-"""Withholds the papers that mention an item which has become a state secret.
-
-An item is an entry on a session's agenda. To withhold a paper is to hide its files from everybody.
-An edition is one version of a paper that was submitted for signature. A paper's subject is the key
-of what it is about, such as `bill:12`.
-"""
+"""Withholds the papers that mention an item which has become a state secret."""
 
 from collections.abc import Collection, Iterable
 
@@ -78,7 +73,6 @@ def erase_papers(tx: Change, subjects: Collection[str]) -> None:
 
 
 def _editions_of(connection: Connection, subjects: Collection[str]) -> list[Edition]:
-    """Return all editions of these papers and of their corrections."""
     return load_editions(connection, outgoing.c.subject.in_(with_corrections(connection, subjects)))
 
 

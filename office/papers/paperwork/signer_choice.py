@@ -1,8 +1,7 @@
 """Turns the fields of a paper's form into its signer, and an earlier signer into those fields.
 
-A capacity is the lines printed above a signature. "TM." in it means on behalf of a body, "KT." for
-its head, "TL." by order and "TUQ." by authorisation. To sign in ink is to sign on paper, not on
-screen. An edition is one version of a paper that was submitted for signature.
+"TM." in it means on behalf of a body, "KT." for its head, "TL." by order and "TUQ." by
+authorisation.
 """
 
 import re

@@ -2,10 +2,6 @@
 
 A meeting's papers are signed by people of that meeting, and any other paper by the heads of its
 issuer. A signer with a `person` can open the page for signing. The others sign in ink.
-
-A capacity is the title printed above a signature, and a field is one place for a signature, such as
-"secretary". To sign in ink is to sign on paper. An `Export` is a meeting's record. An edition is
-one version of a paper that was submitted for signature.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -81,7 +77,6 @@ def _by_order(head: Candidate) -> Candidate:
 
 
 def _bodies(draft: PaperDraft) -> tuple[str, ...]:
-    """Return the bodies whose heads may sign a draft."""
     return draft.signed_for or (() if draft.signers else (draft.issuer,))
 
 
@@ -104,7 +99,6 @@ def lacks_its_head(request: PageRequest, draft: PaperDraft) -> set[str]:
 
 
 def is_without_head(request: PageRequest, body: str) -> bool:
-    """Return whether an issuer's head is suspended today."""
     unit = issuing_units(request.db).get("standing" if body == COUNCIL else body)
     return unit is not None and is_head_suspended(request.db, unit.id, request.today)
 

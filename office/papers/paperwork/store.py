@@ -1,9 +1,4 @@
-"""Reads the editions of the papers, and keeps their words.
-
-A paper's subject is the key of what it is about, such as `bill:12`. A paper has one edition for
-each time that it was submitted for signature. A correction is a later paper that replaces an issued
-edition.
-"""
+"""Reads the editions of the papers, and keeps their words."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date
@@ -92,7 +87,6 @@ class StoredText(Struct, frozen=True):
 
 
 def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[Edition]:
-    """Return the editions that meet all conditions, the oldest first."""
     query = select(outgoing, REPLACED_BY.label("replaced_by")).where(*where)
     rows = connection.execute(query.order_by(outgoing.c.id)).all()
     editions = msgspec.convert([row._mapping for row in rows], list[Edition])
@@ -100,14 +94,12 @@ def load_editions(connection: Connection, *where: ColumnElement[bool]) -> list[E
 
 
 def _with_correction(connection: Connection, edition: Edition) -> Edition:
-    """Return an edition with its issued correction filled in."""
     issued = outgoing.c.subject == correction_subject(edition), outgoing.c.state == State.ISSUED
     newer = next(iter(load_editions(connection, *issued)), None)
     return msgspec.structs.replace(edition, correction=newer)
 
 
 def get_edition(connection: Connection, id: int) -> Edition | None:
-    """Return the edition with this id, or None if there is none."""
     return next(iter(load_editions(connection, outgoing.c.id == id)), None)
 
 
@@ -128,7 +120,6 @@ def last_signer(connection: Connection, edition: Edition) -> Signer | None:
 
 
 def correction_subject(edition: Edition) -> str:
-    """Return the subject of the paper that corrects an edition."""
     return f"{CORRECTION}:{edition.id}"
 
 
@@ -151,7 +142,6 @@ def withdraw_paper(tx: Change, subject: str, reason: str) -> None:
 
 
 def withdraw_session_papers(tx: Change, session: int) -> None:
-    """Take back the waiting papers of a meeting that is cancelled."""
     query = select(outgoing.c.subject).filter_by(session=session)
     ours = query.where(outgoing.c.link.startswith(f"{PATH}/"))
     for subject in set(tx.connection.scalars(ours)):
@@ -165,7 +155,6 @@ def stored_text(connection: Connection, subject: str) -> StoredText:
 
 
 def store_text(connection: Connection, subject: str, **values: object) -> None:
-    """Set columns of a paper's stored words, and create its row if it has none."""
     if not connection.execute(texts.update().filter_by(subject=subject).values(values)).rowcount:
         connection.execute(texts.insert().values(subject=subject, **values))
 
@@ -189,7 +178,6 @@ def rewrite_lines(
 
 
 def rewrite_text(connection: Connection, subject: str, rewrite: Callable[[str], str]) -> None:
-    """Rewrite each stored line of one paper."""
     stored = msgspec.structs.asdict(stored_text(connection, subject))
     if (values := rewritten(stored, rewrite)) != stored:
         store_text(connection, subject, **values | {"answers": ""})  # they quote the old lines

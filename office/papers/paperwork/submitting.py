@@ -1,8 +1,4 @@
-"""Typesets a paper and submits it for signing. Every paper enters the register this way.
-
-The register lists all outgoing papers, with one edition for each submission. A paper's subject is
-the key of what it is about, such as `bill:12`. A series is a sequence in which papers are numbered.
-"""
+"""Typesets a paper and submits it for signing. Every paper enters the register this way."""
 
 import io
 import operator

@@ -1,9 +1,4 @@
-"""The words of the papers. They are not logged, so that they can be erased.
-
-A paper's subject is the key of what it is about, such as `bill:12`. An edition is one version of a
-paper that was submitted for signature. The record is the office's stored data from which a paper is
-worded.
-"""
+"""The words of the papers. They are not logged, so that they can be erased."""
 
 from sqlalchemy import Boolean, Column, ForeignKey, Integer, Table, Text
 

@@ -71,7 +71,6 @@ def _key_and_kind(match: re.Match[str], opens_sentence: bool) -> tuple[str, str]
 
 
 def keys_of(line: str) -> list[str]:
-    """Return the normal forms of a line's words and figures."""
     return [token.key for token in tokenize(line)]
 
 
@@ -94,7 +93,6 @@ def people_in(text: str, *, addressed: bool = False) -> set[str]:
 
 
 def _names_in(words: list[str], addressed: bool) -> Iterator[str]:
-    """Yield the people's names in a phrase, in normal form."""
     at = 0
     while at < len(words):
         name = list(takewhile(str.istitle, words[at:]))

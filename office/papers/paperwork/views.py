@@ -1,9 +1,7 @@
 """The page on which a paper is read, submitted, signed, issued and corrected.
 
-The record is the office's stored data from which a paper is worded. An edition is one version of a
-paper that was submitted for signature. A paper is withheld if it mentions a state secret. It is
-`only_entered` if it was signed elsewhere and only got its number here, and its draft is `entered`
-if it names a protected person, so that no file is kept.
+It is `only_entered` if it was signed elsewhere and only got its number here, and its draft is
+`entered` if it names a protected person, so that no file is kept.
 """
 
 from collections.abc import Iterator
@@ -60,7 +58,6 @@ def get_paper(request: PageRequest, *, to_edit: bool = False) -> AssembledPaper:
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show a paper's page, with its differences from the record and its state of signing."""
     paper = get_paper(request)
     edition = paper.edition if paper.locked or paper.draft.entered else None
     is_open = paper.draft.may_edit and not paper.locked
@@ -155,7 +152,6 @@ def file(request: PageRequest) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    """Typeset a paper with the chosen signer, and send it for signing."""
     paper, site = get_paper(request, to_edit=True), request.site
     with site.office.connect() as connection:
         if is_resubmission(connection, request):

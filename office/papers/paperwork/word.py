@@ -115,7 +115,6 @@ def take_upload(request: PageRequest, target: WordTarget, done: str = "") -> Res
 
 
 def _read_upload(request: PageRequest) -> ReturnedBody:
-    """Return the body of the uploaded file, or raise `UserError` if there is none."""
     if request.upload is None or not request.upload.content:
         raise UserError("paperwork.file_needed")
     returned = read_returned(request.upload.content)
@@ -138,7 +137,6 @@ def _preview(
     returned: ReturnedBody,
     refusal: UserError | None = None,
 ) -> Response:
-    """Show the changes that a file would make, for the user to choose from."""
     official, changes = _compare(request.db, target, returned)
     has_origin = target.prepare(request.db, returned).origin is not None
     from_file = [change for change in changes if change.source is not Source.HERE]
@@ -177,7 +175,6 @@ def _notices(
 
 
 def _has_other_kind(official: Official, returned: ReturnedBody) -> bool:
-    """Return whether a file names another type of document than the paper."""
     return bool(returned.kind) and letters_mark([returned.kind]) != letters_mark([official.kind])
 
 

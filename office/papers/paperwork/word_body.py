@@ -1,9 +1,6 @@
 """The stored body of a paper that was finished in Word.
 
 It remembers how the record worded the paper then, so that untouched lines follow the record.
-
-The record is the office's stored data, and the proposed body is the paper as worded from it. To
-follow the record is to take over its later changes.
 """
 
 from collections.abc import Sequence

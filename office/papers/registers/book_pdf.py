@@ -62,7 +62,6 @@ class _Sheets:
                 cells = [lines[room:] for lines in cells]
 
     def _new_page(self) -> None:
-        """Start a new page with the title, the page number and the column headings."""
         paper, book = self.paper, self._book
         paper.add_page(orientation="landscape")
         paper.write_in(SERIF, 13, bold=True)
@@ -77,7 +76,6 @@ class _Sheets:
         self._top_of_rows = self._y
 
     def _draw(self, cells: Cells) -> None:
-        """Draw a row of framed cells at the current height, and move below it."""
         x, height = float(LEFT), max(map(len, cells)) * LINE + 2 * PAD
         for lines, width in zip(cells, self._widths, strict=True):
             self.paper.rect(x, self._y, width, height)

@@ -1,7 +1,4 @@
-"""The page for one year of a register, with the tabs that lead to the other register.
-
-There are two registers, or books: that of incoming papers and that of outgoing ones.
-"""
+"""The page for one year of a register, with the tabs that lead to the other register."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -49,7 +46,6 @@ def year_of(request: PageRequest) -> int:
 
 
 def path_of(request: PageRequest, book: str, year: int) -> str:
-    """Return the address of one year of a register."""
     return book if year == localtime(request.now).year else f"{book}/year/{year}"
 
 

@@ -59,7 +59,6 @@ class Printer[RecordT: Record](Exporter):
         return request.redirect(f"{path_of(request, self.listing.path, year)}?{selection.query()}")
 
     def _make(self, job: Job[ExportArgs]) -> Outcome:
-        """Write the file and store it. This runs as a job."""
         from office.kit.export import Export, as_xlsx  # the hub never loads these
         from office.papers.registers.book_pdf import as_pdf
 

@@ -1,7 +1,4 @@
-"""Tidies and compares papers' numbers and notations, however people type them.
-
-A notation is a paper's full number, such as `05/BC-UBND`: the count, the type and the body's code.
-"""
+"""Tidies and compares papers' numbers and notations, however people type them."""
 
 import re
 import unicodedata

@@ -10,8 +10,6 @@ from office.kit.hooks import Hook, Reach
 
 
 class Tab(NamedTuple):
-    """A tab above the registers of papers."""
-
     label: str  # a catalogue key
     path: str
     papers: int

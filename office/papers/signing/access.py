@@ -1,9 +1,4 @@
-"""Helpers that the signing pages share.
-
-A paper is an outgoing official document. A token is a USB signing key, which a page reaches through
-an agent: a small program on the signer's PC. The plug-in is the Government Cipher Committee's
-program for the same job.
-"""
+"""Helpers that the signing pages share."""
 
 from base64 import b64decode
 from collections.abc import Callable
@@ -37,7 +32,6 @@ PAPER_ERRORS = (
 
 
 def signing_of(request: PageRequest) -> Signing:
-    """Return the object that signs and issues as the request's user."""
     return Signing(
         request.site.office, request.site.auth.settings, request.acting_user, request.now
     )
@@ -93,7 +87,6 @@ def json_refusal(request: PageRequest, error: UserError) -> Response:
 
 
 def decode_base64(raw_value: str) -> bytes:
-    """Decode a certificate or a signature that the page sent in base64."""
     try:
         return b64decode(raw_value, validate=True)
     except ValueError:

@@ -1,10 +1,4 @@
-"""The page that signs or issues one paper, or all that wait, with one password.
-
-A paper is an outgoing official document. To issue it is to add its number, date and seal, each as a
-digital signature. A way is the method of signing that the form chooses, such as a key file, a USB
-token or a phone. A series is one sequence of numbers. An edition is a paper's PDF as the signer saw
-it, known by its digest.
-"""
+"""The page that signs or issues one paper, or all that wait, with one password."""
 
 from functools import partial
 
@@ -119,7 +113,6 @@ def sign_chosen(request: PageRequest) -> Response:
 
 
 def _save_starts(request: PageRequest) -> None:
-    """Store the numbers from which unused series continue, if the form has any."""
     if any(name.startswith("last-") and value for name, value in request.form.items()):
         series = {paper.row.series for paper in _waiting(request) if paper.may_issue}
         with change(request.site.office, request.acting_user, request.now) as tx:

@@ -18,7 +18,6 @@ CERTIFICATES = f"{PATH}/certificates"
 
 
 def index(request: PageRequest) -> Response:
-    """List the user's own certificates, or for a clerk everybody's."""
     is_clerk = bool(request.user.roles & ISSUERS)
     recorded = fetch_all(
         request.db, RecordedCertificate, select(certificates).order_by(certificates.c.id.desc())
@@ -51,7 +50,6 @@ def decide(request: PageRequest) -> Response:
 
 
 def count_unconfirmed(request: PageRequest) -> int:
-    """Count the certificates that wait for this user to confirm them."""
     if not request.user.roles & ISSUERS:
         return 0
     return request.db.scalar(select(func.count()).where(~certificates.c.confirmed)) or 0

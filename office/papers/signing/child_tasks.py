@@ -1,7 +1,6 @@
 """The signing functions that run in a child process. Each imports its libraries there.
 
-A stamp is what one signature field shows. The holder is the person or body whose certificate must
-sign. Signing takes two steps: `prepare_signature` returns the bytes that the key must sign, and
+Signing takes two steps: `prepare_signature` returns the bytes that the key must sign, and
 `complete_signature` embeds the result.
 """
 
@@ -48,7 +47,6 @@ class Occasion(Struct, frozen=True):
 
 
 def sign_pdf(pdf: bytes, stamps: tuple[Stamp, ...], key: Key, occasion: Occasion) -> bytes:
-    """Return the PDF with a signature for each stamp."""
     chain = key.chain()
     for stamp in stamps:
         half = prepare_signature(pdf, stamp, chain, occasion)

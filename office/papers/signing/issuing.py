@@ -1,8 +1,4 @@
-"""Loads the part of a paper's page on which it is signed, numbered, issued and sent.
-
-A paper is an outgoing official document. To issue it is to add its number, date and seal. It may be
-signed digitally, or in ink on a printed copy. Each submission of the same matter is a new edition.
-"""
+"""Loads the part of a paper's page on which it is signed, numbered, issued and sent."""
 
 from dataclasses import dataclass
 from functools import lru_cache

@@ -1,9 +1,6 @@
 """Signs and issues one paper. The slow work comes first, and one change then stores it all.
 
-A paper is an outgoing official document. To issue it is to add its number, date and seal, each as a
-digital signature. A step (`task`) is what one signer does next: their own signature, or those
-three. A stamp is what one signature field shows. An allotment is the number and date that a paper
-gets when it is issued. `pdf`, where it is a string, is the digest of a stored file.
+`pdf`, where it is a string, is the digest of a stored file.
 """
 
 from io import BytesIO
@@ -44,12 +41,10 @@ class SigningStep(Struct, frozen=True):
 
 
 def picture_key(person: str) -> str:
-    """Return the key under which the picture of a person's handwriting is stored."""
     return f"person:{person}"
 
 
 def seal_key(issuer: str) -> str:
-    """Return the key under which the picture of an issuing body's seal is stored."""
     return SEAL if seal_of(issuer) == COUNCIL else f"{SEAL}_{issuer}"
 
 
@@ -62,11 +57,9 @@ class Signing:
         self.office, self.settings, self.by, self.now = office, settings, acting_user, now
 
     def read(self, digest: str) -> bytes:
-        """Return the content of a stored file."""
         return read_stored_file(self.settings, digest)
 
     def keep(self, content: bytes) -> str:
-        """Store a file and return its digest."""
         return save_file(self.office, self.settings, BytesIO(content), self.now)
 
     def picture(self, connection: Connection, holder: str) -> bytes:

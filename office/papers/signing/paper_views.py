@@ -1,7 +1,6 @@
 """Opens a paper: on the page where it was drafted if there is one, or else on its own.
 
-A paper is an outgoing official document. Its drafting page belongs to the module (slice) whose
-matter it is about. An edition is one submitted version of it.
+Its drafting page belongs to the module (slice) whose matter it is about.
 """
 
 from contextlib import suppress
@@ -30,12 +29,10 @@ from office.papers.signing.papers import paper_of
 
 
 def for_signer(request: PageRequest) -> Response:
-    """Open a paper for somebody who may sign or issue it."""
     return _show(request, paper_of(request, request.path["id"]).row)
 
 
 def from_register(request: PageRequest) -> Response:
-    """Open a paper for a reader of the register."""
     paper = get_paper(request.db, request)
     return _show(request, paper)
 

@@ -1,9 +1,4 @@
-"""Decides which outgoing papers a user may see, sign or issue.
-
-The signers sign a paper in turn. A clerk then issues it, adding its number, date and seal. A
-paper's subject is the key of the row that it is about; `proceedings:…` is the record of a body's
-meeting. A withheld paper is one that is kept secret.
-"""
+"""Decides which outgoing papers a user may see, sign or issue."""
 
 from collections.abc import Sequence
 
@@ -92,7 +87,6 @@ class SignablePaper(Struct, frozen=True):
 
     @property
     def is_own(self) -> bool:
-        """Whether the user has submitted it."""
         return self.row.owner == self.person
 
     @property

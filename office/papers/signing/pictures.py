@@ -18,7 +18,6 @@ from office.papers.signing.tables import pictures
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the pictures that the user may change."""
     kept = {
         kind: b64encode(signing_of(request).picture(request.db, holder)).decode()
         for kind, holder in _editable_pictures(request).items()
@@ -27,7 +26,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Store an uploaded picture in black and white, or remove one."""
     holder = _editable_pictures(request).get(request.form.get("kind", ""))
     if holder is None:
         raise UserError("doors.not_allowed")

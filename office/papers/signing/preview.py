@@ -48,7 +48,6 @@ def layout_of(pdf: bytes) -> Layout:
 
 
 def signed_page(pdf: bytes) -> bytes:
-    """Return the page with the signatures as a PNG."""
     from office.papers.signing.pdf import views
 
     return views.page_of(pdf, views.layout_of(pdf).page)

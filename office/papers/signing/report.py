@@ -23,8 +23,6 @@ class Verdict(StrEnum):
 
 
 class Trust(StrEnum):
-    """How far a signer's certificate is trusted."""
-
     TRUSTED = auto()
     TEST = auto()
     UNKNOWN = auto()
@@ -33,8 +31,6 @@ class Trust(StrEnum):
 
 
 class Since(StrEnum):
-    """What has happened to the file since a signature."""
-
     NOTHING = auto()
     SIGNATURES = auto()  # in the places kept for them
     STAMPS = auto()  # signatures in new places, where they might cover text
@@ -53,8 +49,6 @@ DAMAGE = (Since.UNREADABLE, Since.REWRITTEN, Since.INVALID)
 
 
 class Signature(Struct, frozen=True, kw_only=True):
-    """What a check found out about one signature."""
-
     field: str
     name: str = ""
     organisation: str = ""
@@ -125,7 +119,6 @@ class Report(Struct, frozen=True):
 
 
 def verdict_on(signatures: tuple[Signature, ...]) -> Verdict:
-    """Return the verdict on a file that has these signatures."""
     trust = {signature.trust for signature in signatures}
     if not signatures:
         return Verdict.UNSIGNED

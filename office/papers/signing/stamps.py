@@ -1,8 +1,4 @@
-"""What is put into one signature field, and who must sign it.
-
-A stamp is the visible content of a field: a person's signature, or a paper's number, date or seal.
-An allotment is the number and date that a paper gets when it is issued.
-"""
+"""What is put into one signature field, and who must sign it."""
 
 import unicodedata
 from datetime import date
@@ -26,8 +22,6 @@ class Look(StrEnum):
 
 
 class Stamp(Struct, frozen=True):
-    """What one signature field shows."""
-
     field: str
     look: Look
     words: str = ""  # the number, or the day as ISO

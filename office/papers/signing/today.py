@@ -13,7 +13,6 @@ from office.papers.signing.papers import ISSUERS, PATH, SIGNERS, awaiting_signat
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos for certificates to confirm, papers to sign and papers to issue."""
     if not request.user.may(InAnySession(SIGNERS)):
         return
     t, waiting = partial(text, request.user.language), awaiting_signature(request)

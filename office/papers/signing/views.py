@@ -1,7 +1,4 @@
-"""The list of papers that wait, a paper's files, and the page that checks signatures.
-
-A paper is an outgoing official document. Its owner is the person who submitted it.
-"""
+"""The list of papers that wait, a paper's files, and the page that checks signatures."""
 
 from functools import partial
 
@@ -42,7 +39,6 @@ RECENT = 20
 
 
 def list_waiting(request: PageRequest) -> Response:
-    """List the papers that wait for a signature or a number, and those recently issued."""
     issued = signable(request, outgoing.c.state == State.ISSUED, most=RECENT)[::-1]
     by_id = {paper.row.id: paper for paper in signable(request, AWAITING_SIGNATURE)}
     return page(
@@ -81,7 +77,6 @@ def as_pdf(request: PageRequest) -> Response:
 
 
 def as_picture(request: PageRequest) -> Response:
-    """Respond with a picture of the paper's page that has the signatures."""
     pdf = signing_of(request).read(paper_of(request, request.path["id"]).pdf)
     return download(request, make_file(signed_page, pdf), "trang-ky.png", inline=True)
 
@@ -119,13 +114,11 @@ def send_back(request: PageRequest) -> Response:
 
 
 def check_own(request: PageRequest) -> Response:
-    """Check the signatures of one of the council's papers."""
     paper = paper_of(request, request.path["id"])
     return _show_report(request, paper.title, signing_of(request).read(paper.pdf))
 
 
 def check_any(request: PageRequest) -> Response:
-    """Show the form for a file, and check the signatures of the PDF that was uploaded."""
     if request.upload and request.upload.content:
         return _show_report(request, request.upload.name, request.upload.content)
     return page(

@@ -20,7 +20,6 @@ class _HeldKey(ApiKey, frozen=True):
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield a departing person's unrevoked keys, with whether each is lost and who may take it."""
     if departure.work_only:
         return
     may_hand_over = departure.request.user.may(keys.KEEP.allowed)

@@ -25,8 +25,6 @@ api_keys = Table(
 
 
 class ApiKey(Record, frozen=True):
-    """A key with which another system calls the portal."""
-
     stored_in = api_keys
 
     id: int

@@ -41,7 +41,6 @@ class KeyForm(Form):
 
 
 def list_page(request: PageRequest, form: KeyForm | None = None, secret: str = "") -> Response:
-    """List the keys, with the form for a new one. `secret` is that of a key just made."""
     order = api_keys.c.revoked_on.is_not(None), api_keys.c.id.desc()
     lapsed = keys.has_lapsed(request.today).label("has_lapsed")
     query = select(api_keys, keys.MAKER.label("maker"), keys.holder().label("holder"), lapsed)

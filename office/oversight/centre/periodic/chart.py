@@ -1,8 +1,4 @@
-"""Draws a report's charts in black on white, so that they survive photocopying.
-
-A debt is the number of overdue cases of one body, a responsible authority. The four classes of a
-due case are on time, unproven (closed without evidence), late and missed.
-"""
+"""Draws a report's charts in black on white, so that they survive photocopying."""
 
 import io
 
@@ -54,7 +50,6 @@ def trend_png(caption: str, trend: charts.Trend, names: dict[str, str]) -> bytes
 
 
 def _captioned(caption: str, height: int) -> Image.Image:
-    """Return a blank picture with a caption, and `height` pixels of room below it."""
     picture = Image.new("L", (WIDTH, ROW + height), WHITE)
     ImageDraw.Draw(picture).text((0, HIGH), caption, BLACK, font(TEXT), "ls")
     return picture

@@ -1,9 +1,6 @@
 """Finds why the figures of a period differ from those that an earlier report froze.
 
-A report is frozen when its figures are counted once and stored, never to change. A case is one item
-of any kind of work, such as a petition, a letter or a task. The four classes of a due case are on
-time, unproven (closed without evidence), late and missed. A reason is the end of a catalogue key
-`periodic.why_…`.
+A reason is the end of a catalogue key `periodic.why_…`.
 """
 
 from collections import Counter
@@ -67,7 +64,6 @@ def explain(
 
 
 def in_words(language: str, differences: Iterable[Difference]) -> str:
-    """Return the reasons as part of a sentence."""
     return "; ".join(
         text(
             language,
@@ -88,7 +84,6 @@ def _figure_of_each(cases: Cases) -> dict[int, str]:
 
 
 def _why_moved(old: str | None, new: str | None) -> str:
-    """Return the key of the reason why a case went from one figure to another."""
     if new is None:
         return "withdrawn"
     if old is None:

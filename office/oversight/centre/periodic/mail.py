@@ -114,7 +114,6 @@ def _queue_mails(job: Job, plan: MailingPlan, period: Period) -> None:
 
 
 def _send_waiting(job: Job[SendArgs]) -> None:
-    """Send the job's mail, unless it has been sent already."""
     query = select(mails, reports.c.frozen).join(reports).where(mails.c.id == job.args.mail)
     with job.office.connect() as connection:
         unsent = fetch_all(connection, _MailWithReport, query.where(mails.c.sent_at.is_(None)))

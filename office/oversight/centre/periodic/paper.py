@@ -1,9 +1,6 @@
 """Writes a frozen report as an official paper and as a workbook, always in Vietnamese.
 
-A report is frozen when its figures are counted once and stored, never to change. Its `edition` is
-the version of the wording with which it must always print. A case is one item of any kind of work,
-such as a petition, a letter or a task. A body is the authority responsible for a case, and "owes"
-it while it is overdue. A share is the percentage of due cases that were done on time.
+Its `edition` is the version of the wording with which it must always print.
 """
 
 from collections.abc import Iterator, Mapping
@@ -62,7 +59,6 @@ def bars_of(frozen: FrozenReport) -> list[tuple[str, Count, str]]:
 
 
 def charts_in(frozen: FrozenReport) -> dict[str, str]:
-    """Return the names of a report's charts with their captions, in their order."""
     if frozen.edition == 1:
         return {"shares": _say("periodic.chart")} if frozen.total.due else {}
     names = [name for name, rows in (("trend", frozen.months), ("debts", frozen.debts)) if rows]
@@ -70,7 +66,6 @@ def charts_in(frozen: FrozenReport) -> dict[str, str]:
 
 
 def chart_of(frozen: FrozenReport, name: str) -> bytes:
-    """Draw one of a report's charts as a PNG."""
     from office.oversight.centre.periodic.chart import debts_png, shares_png, trend_png
 
     caption = charts_in(frozen)[name]
@@ -118,13 +113,11 @@ def _stated(count: Count) -> str:
 
 
 def _heading(frozen: FrozenReport, figure: str) -> str:
-    """Return the name of one of `Count`'s figures, as this report has always printed it."""
     is_renamed = figure == Category.MISSED and frozen.by_first_deadline
     return _say(f"centre.klass_{Category.OVERDUE if is_renamed else figure}")
 
 
 def _table(frozen: FrozenReport, whole: Count) -> Table:
-    """Return the table of figures by kind of work, with the total `whole` in bold."""
     # Shares of different kinds of work say nothing about each other.
     alike = all(bool(line.count.due) == bool(line.year_before.due) for line in frozen.lines)
     before = sum_of([line.year_before for line in frozen.lines if alike or frozen.edition == 1])
@@ -146,7 +139,6 @@ def _table(frozen: FrozenReport, whole: Count) -> Table:
 
 
 def _body(frozen: FrozenReport, charts: Mapping[str, bytes]) -> Iterator[Block]:
-    """Yield the report's main text: results, overdue work, the comment and the method."""
     pictures = {
         name: [Picture(charts.get(name, b""), caption)]
         for name, caption in charts_in(frozen).items()
@@ -177,13 +169,11 @@ def _body(frozen: FrozenReport, charts: Mapping[str, bytes]) -> Iterator[Block]:
 
 
 def _part(place: int, name: str, content: str) -> Paragraph:
-    """Return a paragraph that begins with a numbered heading in bold."""
     heading = f"{place}. {_say(f'periodic.part_{name}')}."
     return Paragraph(f"{heading} {content}", bold=(heading,))
 
 
 def _results(frozen: FrozenReport, whole: Count) -> str:
-    """Return the paragraph on the period's results."""
     backlog = sum(line.backlog for line in frozen.lines)
     owing = sum(debt.cases for debt in frozen.debts)
     overdue = whole.missed if frozen.by_first_deadline else owing - backlog
@@ -337,7 +327,6 @@ def _overdue_heads(frozen: FrozenReport) -> list[str]:
 
 
 def sheets_of(frozen: FrozenReport) -> Sheets:
-    """Return the workbook's sheets by name, each as its headings and rows."""
     counts = [_heading(frozen, field) for field in Count._fields]
     work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
     for line in frozen.lines:

@@ -1,9 +1,4 @@
-"""Takes the figures of a period once. Every file of a report is drawn from these alone.
-
-The stored figures are a "frozen" report. A case is one item of any kind of work, such as a
-petition, a letter or a task. A body is the authority responsible for it, and its debts are its
-overdue cases. A scope is one commune, one body or the whole province.
-"""
+"""Takes the figures of a period once. Every file of a report is drawn from these alone."""
 
 from datetime import date
 from hashlib import sha256
@@ -54,8 +49,6 @@ class OverdueCase(Struct, frozen=True, omit_defaults=True):
 
 # Defaults are not encoded, so a new field leaves the codes of older reports as they are.
 class ReportRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The figures of one kind of work in a report."""
-
     work: Work
     count: Count
     year_before: Count
@@ -160,7 +153,6 @@ def take(
 
 
 def keep(tx: Change, frozen: FrozenReport) -> int:
-    """Store a frozen report, and return its id."""
     named = {value: getattr(frozen, value) for value in ("period", "scope", "title", "code", "at")}
     return int(tx.insert(reports, **named, owner=tx.by.actor, frozen=json.encode(frozen).decode()))
 
@@ -184,7 +176,6 @@ def _compare(
     counts: dict[Work, Count],
     cases: dict[Work, Cases],
 ) -> list[Difference] | None:
-    """Return why the given figures differ from a report's, or None if they do not."""
     lines = [line for line in frozen.lines if line.work in counts]
     differences = [
         difference

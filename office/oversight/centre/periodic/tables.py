@@ -1,7 +1,4 @@
-"""The tables of frozen reports, of the plan by which they are mailed, and of those mails.
-
-A report is frozen when its figures are counted once and stored, never to change.
-"""
+"""The tables of frozen reports, of the plan by which they are mailed, and of those mails."""
 
 from datetime import date
 
@@ -78,8 +75,6 @@ class MailingPlan(Record, frozen=True):
 
 
 class ReportMail(Record, frozen=True):
-    """The mail that takes a report to one address."""
-
     stored_in = mails
 
     id: int

@@ -1,7 +1,4 @@
-"""The pages of the periodic reports: their list, their mailing plan, one report, and its files.
-
-A report is frozen when its figures are counted once and stored, never to change.
-"""
+"""The pages of the periodic reports: their list, their mailing plan, one report, and its files."""
 
 import re
 from functools import partial
@@ -45,8 +42,6 @@ LATEST_DAY, MOST_ADDRESSES = 28, 20
 
 
 class DayField(NumberField):
-    """How many days after the end of a period its report is mailed."""
-
     width = 2
 
     def parse(self, raw_value: str) -> int:
@@ -101,7 +96,6 @@ def list_page(request: PageRequest) -> Response:
 
 
 def freeze(request: PageRequest) -> Response:
-    """Count the submitted period, store it as a report, and go to that report."""
     if not request.form:
         return request.redirect(DESK)
     period = parse_period(request.form.get("period", ""), request.today)
@@ -150,7 +144,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def set_plan(request: PageRequest) -> Response:
-    """Save a new mailing plan, which replaces the last one, or show the form's errors."""
     head = letterhead(request.site)
 
     def save(tx: Change, form: PlanForm) -> int:

@@ -1,8 +1,4 @@
-"""Counts the four shared totals, for the page that shows them and the job that sends them.
-
-The totals are four counts that a commune's council may share with its superior, the province's
-council: sessions, resolutions, petitions and overdue work.
-"""
+"""Counts the four shared totals, for the page that shows them and the job that sends them."""
 
 from datetime import date
 

@@ -1,8 +1,4 @@
-"""Keeps a commune's consent, and sends its totals when they differ from those last sent.
-
-The totals are four counts that a commune's council may share with its superior, the province's
-council: sessions, resolutions, petitions and overdue work.
-"""
+"""Keeps a commune's consent, and sends its totals when they differ from those last sent."""
 
 from collections.abc import Collection, Mapping
 from datetime import timedelta

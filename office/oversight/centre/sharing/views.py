@@ -1,8 +1,4 @@
-"""The page on which a commune chooses the totals that its province gets.
-
-The totals are four counts that a commune's council may share with its superior, the province's
-council: sessions, resolutions, petitions and overdue work.
-"""
+"""The page on which a commune chooses the totals that its province gets."""
 
 from starlette.responses import Response
 
@@ -43,7 +39,6 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Share the ticked totals from now on, or none if the consent is withdrawn."""
     settings = request.site.auth.settings
     if not settings.exchanges:
         return request.redirect(PATH)

@@ -1,8 +1,4 @@
-"""Which of the hall's displays may show the wall. A technician says so for each.
-
-The wall is the command centre's large screen, which shows figures on all work. A display is a
-screen that is paired with the hub, and has no person signed in.
-"""
+"""Which of the hall's displays may show the wall. A technician says so for each."""
 
 from contextlib import suppress
 
@@ -47,7 +43,6 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
 
 
 def choose(request: PageRequest) -> Response:
-    """Allow a display to show the wall, or withdraw that."""
     given, taken = request.form.get("allow"), request.form.get("withdraw")
     if (given or taken) not in {display.id for display in pairing.displays(request.site.auth)}:
         raise NotFound

@@ -1,8 +1,7 @@
 """Decides when the wall's figures are counted again, and which communes it names.
 
-The wall is the command centre's large screen, which shows figures on all work. Counting loads the
-hub, which also runs the votes. So each count earns a rest of `RESTS` times as long as it took, and
-the rest that has not yet passed is "owed". Times are in microseconds.
+Counting loads the hub, which also runs the votes. So each count earns a rest of `RESTS` times as
+long as it took, and the rest that has not yet passed is "owed". Times are in microseconds.
 """
 
 from collections.abc import Mapping

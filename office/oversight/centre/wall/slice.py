@@ -1,7 +1,4 @@
-"""Registers the wall for leaders and staff, and for the displays that are allowed it.
-
-The wall is the command centre's large screen, which shows figures on all work.
-"""
+"""Registers the wall for leaders and staff, and for the displays that are allowed it."""
 
 from functools import partial
 

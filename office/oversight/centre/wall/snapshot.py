@@ -1,8 +1,6 @@
 """Counts the wall's figures once for all screens, and seldom enough not to slow a sitting.
 
-The wall is the command centre's large screen, which shows figures on all work. A board is
-everything that it shows. After each count the hub must rest in proportion to the time that the
-count took.
+After each count the hub must rest in proportion to the time that the count took.
 """
 
 from datetime import date
@@ -102,5 +100,4 @@ _caches: WeakKeyDictionary[Engine, BoardCache] = WeakKeyDictionary()
 
 
 def latest(site: Site) -> BoardSnapshot:
-    """Return the latest figures of this site, counted again first if that is due."""
     return _caches.setdefault(site.office, BoardCache()).latest(site)

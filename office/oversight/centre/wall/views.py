@@ -1,8 +1,4 @@
-"""The wall and its lists, at one address for people and at another for displays.
-
-The wall is the command centre's large screen, which shows figures on all work. A display is a
-paired screen with no person signed in. The desk is the centre's ordinary page.
-"""
+"""The wall and its lists, at one address for people and at another for displays."""
 
 from collections.abc import Awaitable, Callable
 from functools import partial
@@ -62,7 +58,6 @@ def wall(request: PageRequest) -> Response:
 
 
 def cases(request: PageRequest) -> Response:
-    """Show a page of the cases that one of the wall's figures counts."""
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
     chosen = Selection(PageScope(request.db, request), request.query)

@@ -1,8 +1,6 @@
 """Puts the report on an agenda, files it, and erases a copy that quotes a state secret.
 
-The report tells a session what became of earlier promises and questions. To file it is to add it to
-its agenda item's documents (the dossier), as a stored file (a rendition). The ledger is the
-office's copy of the public questions and promises of each session.
+The report tells a session what became of earlier promises and questions.
 """
 
 import re

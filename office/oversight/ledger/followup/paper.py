@@ -1,7 +1,7 @@
 """Writes the report as an official paper, which is always in Vietnamese.
 
 The report tells a session what became of earlier promises, of owed written answers and of
-supervisions' conclusions. A verdict says whether a promise was kept.
+supervisions' conclusions.
 """
 
 from collections.abc import Iterator, Mapping
@@ -27,7 +27,6 @@ from office.text.official.files import place_of
 
 
 def say(key: str, **values: object) -> str:
-    """Return a Vietnamese text of the report."""
     return text("vi", f"followup.{key}", **values)
 
 
@@ -63,7 +62,6 @@ def build_paper(request: PageRequest, report: FollowUpReport, *, unheard: bool) 
 
 
 def full_title(paper: Official) -> str:
-    """Return the paper's kind and title as one phrase."""
     return f"{say('kind')} {paper.title[0].lower()}{paper.title[1:]}"
 
 
@@ -75,12 +73,10 @@ def _table(subject: str, rows: list[tuple[str, str, str, str]]) -> Table:
 
 
 def _source(content: str, session: str | None) -> str:
-    """Append a session's name in brackets, if there is one."""
     return f"{content} ({session})" if session else content
 
 
 def _promises(report: FollowUpReport, names: Mapping[int, str], today: date) -> Iterator[Block]:
-    """Yield the counts of verdicts and the table of promises."""
     counts = count_verdicts(judged.judgement for judged in report.promises)
     yield from fact_lines(
         (text("vi", f"ledger.verdict_{verdict}"), str(count)) for verdict, count in counts.items()
@@ -97,7 +93,6 @@ def _promises(report: FollowUpReport, names: Mapping[int, str], today: date) -> 
 def _answers(
     report: FollowUpReport, names: Mapping[int, str], today: date, *, unheard: bool
 ) -> Iterator[Block]:
-    """Yield the table of written answers that are still owed."""
     rows = []
     for row in report.answers:
         question = (
@@ -112,7 +107,6 @@ def _answers(
 
 
 def _conclusions(report: FollowUpReport, today: date) -> Iterator[Block]:
-    """Yield each supervision's conclusion with the table of its tasks."""
     for number, (row, resolution, tasks) in enumerate(report.conclusions, 1):
         key = "conclusion" if row.day else "conclusion_annulled"
         heading = say(key, number=row.notation, day=format_value(row.day), title=row.title)

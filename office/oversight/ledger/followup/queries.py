@@ -1,7 +1,7 @@
 """Chooses what a report covers, and finds its copy in a session's dossier.
 
 The report tells a session what became of earlier promises, of owed written answers and of
-supervisions' conclusions. A dossier holds the documents of an agenda item.
+supervisions' conclusions.
 """
 
 from datetime import date

@@ -1,6 +1,6 @@
 """The follow-up reports that were filed among a session's documents.
 
-A rendition is the filed document's stored file. This is bookkeeping, so it is not logged.
+This is bookkeeping, so it is not logged.
 """
 
 from sqlalchemy import JSON, Column, Integer, Table, Text

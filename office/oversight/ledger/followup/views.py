@@ -1,7 +1,7 @@
 """The report's page and files, and where a session's preparation offers it.
 
 The report tells a session what became of earlier promises, of owed written answers and of
-supervisions' conclusions. To file it is to add it to its agenda item's documents (the dossier).
+supervisions' conclusions.
 """
 
 from collections.abc import Iterator
@@ -74,7 +74,6 @@ def session_page(request: PageRequest, refusal: UserError | None = None) -> Resp
 
 
 def put_on_agenda(request: PageRequest) -> Response:
-    """Put the report on a session's agenda and file it in the dossier."""
     context = get_session(request)
     report = _load_report(request, context.number)
     if report.is_empty:
@@ -98,7 +97,6 @@ def _load_report(request: PageRequest, session: int) -> FollowUpReport:
 def _respond(
     request: PageRequest, report: FollowUpReport, refusal: UserError | None, **values: object
 ) -> Response:
-    """Render the report, or send it as a file if `?as=` names a format."""
     paper = build_paper(request, report, unheard=request.user.may(OFFICE | LEADERS))
     extension = request.query.get("as", "")
     if extension in MAKERS:

@@ -1,9 +1,6 @@
 """The forms that enter an act, its stages and its relations, and the buttons that change them.
 
-An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
-One with a `subject` was adopted in a recorded session; the others were entered here. A stage is a
-dated step such as "issued", and a mark is its day and paper. A relation says that one act amends,
-replaces, annuls, suspends or is based on another. An entered relation is stored as a link.
+An entered relation is stored as a link.
 """
 
 from collections.abc import Callable
@@ -48,8 +45,6 @@ from office.sessions.documents.pipeline.erasure import discard
 
 
 def resolution(request: PageRequest) -> Response:
-    """Enter an older act or a proposal, or correct one."""
-
     def read(connection: Connection, life: Life | None) -> Form:
         if life and life.subject:
             raise NotFound
@@ -81,8 +76,6 @@ def resolution(request: PageRequest) -> Response:
 
 
 def stage(request: PageRequest) -> Response:
-    """Enter or correct the day and paper of one of an act's stages."""
-
     def read(connection: Connection, life: Life) -> Form:
         marks, name = course_of(connection, life, reader_of(request)), request.path["stage"]
         if name not in open_stages(life, marks):
@@ -135,7 +128,6 @@ def relation(request: PageRequest) -> Response:
 
 
 def _stored_values(connection: Connection, table: Table, **which: object) -> dict[str, Any]:
-    """Return a row's values for filling its form, or raise NotFound."""
     return or_404(connection.execute(table.select().filter_by(**which)).first())._asdict()
 
 

@@ -1,8 +1,7 @@
 """The forms for an act (a legal text such as a resolution), its stages and its relations.
 
-A stage is a dated step such as "issued". A relation says that one act amends, replaces, annuls,
-suspends or is based on another. `OWN_DATES` are the two kinds that name no other act: they say that
-a part of this one starts or ends on a day of its own.
+`OWN_DATES` are the two kinds that name no other act: they say that a part of this one starts or
+ends on a day of its own.
 """
 
 import re

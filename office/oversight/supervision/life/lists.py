@@ -1,7 +1,6 @@
 """Filters the library's list of acts, which are legal texts such as resolutions.
 
-A `Life` is here a draft or proposal. Which acts amend or repeal which is loaded only when the
-filter asks for a status.
+Which acts amend or repeal which is loaded only when the filter asks for a status.
 """
 
 from collections.abc import Mapping

@@ -1,9 +1,4 @@
-"""An act's text for its page, with the later changes beside the parts that they concern.
-
-An act is a legal text such as a resolution. A section is an article or another part of it, a piece
-is a paragraph or table, and a `Place` is an article, clause or point. A `Relation` is a change that
-concerns such places, and `Force` says whether one is in force.
-"""
+"""An act's text for its page, with the later changes beside the parts that they concern."""
 
 from collections.abc import Iterator, Sequence
 
@@ -20,8 +15,6 @@ from office.sessions.documents.compare.clauses import Place
 
 
 class MarkedPiece(Struct, frozen=True):
-    """A paragraph or table, whether it has ended, and the changes that are noted at it."""
-
     piece: Piece
     ended: bool
     changes: list[Relation]

@@ -1,8 +1,6 @@
 """Finds the day and paper of each stage of an act: in the record, or else as entered.
 
-An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
-One with a `subject` was adopted in a recorded session. A stage is a dated step on its way, such as
-"proposed" or "issued", and a `Mark` is its day and paper.
+One with a `subject` was adopted in a recorded session.
 """
 
 from collections.abc import Iterator, Mapping

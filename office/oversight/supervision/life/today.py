@@ -1,8 +1,4 @@
-"""To-dos for relations that name a resolution by a number which it no longer has.
-
-A relation says that one act amends, replaces, annuls, suspends or is based on another. It cites
-that act by its number.
-"""
+"""To-dos for relations that name a resolution by a number which it no longer has."""
 
 from collections.abc import Iterator
 from functools import partial

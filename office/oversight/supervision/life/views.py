@@ -1,10 +1,4 @@
-"""The library's list, the page of an act, and a resolution's articles with their tasks.
-
-An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
-A relation says that one act amends, replaces, annuls, suspends or is based on another. A stage is a
-dated step such as "issued", and a mark is its day and paper. A subject is the key by which tasks
-name a resolution or its article; only resolutions of recorded sessions have one.
-"""
+"""The library's list, the page of an act, and a resolution's articles with their tasks."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -74,8 +68,6 @@ SHOWN = 30  # tasks of one article; its figure opens all
 
 
 class TaskTally(Record, frozen=True):
-    """How many tasks a subject has, and how many of them are done and overdue."""
-
     subject: str
     total: int
     done: int
@@ -87,14 +79,11 @@ class TaskTally(Record, frozen=True):
 
 
 class OriginalFile(Record, frozen=True):
-    """The digest and name of the file from which an act was imported."""
-
     file: str
     file_name: str
 
 
 def _tallies(connection: Connection, which: ColumnElement[bool], today: date) -> list[TaskTally]:
-    """Return by subject how many tasks there are, how many are done and how many overdue."""
     if not module_on("tasks"):
         return []
     done, late = (
@@ -134,7 +123,6 @@ def _requested_day(request: PageRequest) -> tuple[date, UserError | None]:
 
 
 def every(request: PageRequest) -> Response:
-    """Show the library's list, as on the requested day."""
     day, refusal = _requested_day(request)
     keys = matching_keys(request.db, request.query, day)
     paginator = Paginator(request, len(keys))
@@ -168,7 +156,6 @@ def open_stages(life: Life, marks: Mapping[Stage, Mark]) -> list[Stage]:
 
 
 def index(request: PageRequest) -> Response:
-    """Show an act with its status, text, relations and stages."""
     today = request.today
     effects, life = load_life(request.db, request.path["id"])
     done = _last_action(request)
@@ -202,7 +189,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _relations(connection: Connection, effects: Effects, life: Life) -> dict[str, Any]:
-    """Return the page's values for the relations that an act makes, and those made upon it."""
     made = effects.made_by(life.key, proposed=True)
     # A session's relation cannot name an issuer. A link that does takes its place.
     chosen = {(relation.kind, relation.name) for relation in made if relation.target}
@@ -263,19 +249,16 @@ def _grounds(request: PageRequest, act: Act) -> Grounds | None:
 
 
 def file_of(connection: Connection, key: str) -> OriginalFile | None:
-    """Return the file from which an act was imported, if it was."""
     query = select(*entered.c["file", "file_name"]).where(entered.c.file.is_not(None))
     return fetch_first(connection, OriginalFile, query.where(key_conditions([key])[0]))
 
 
 def original(request: PageRequest) -> Response:
-    """Send the file from which an act was imported."""
     file = or_404(file_of(request.db, request.path["id"]))
     return send_file(request, file.file, file.file_name.rpartition("/")[2])
 
 
 def articles(request: PageRequest) -> Response:
-    """Show a resolution's articles, each with its tasks."""
     today = request.today
     _, life = load_life(request.db, request.path["id"])
     if not (life.subject and module_on("tasks")):

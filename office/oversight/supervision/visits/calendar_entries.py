@@ -34,7 +34,6 @@ class _CalendarVisit(Visit, frozen=True):
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the visits in the asked days, of both the council and the Assembly delegation."""
     for workspace in (COUNCIL_WORK, DELEGATION_WORK):
         yield from call_in_workspace(workspace, lambda: list(_entries(connection, query)))
 
@@ -52,7 +51,6 @@ def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
 
 
 def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the calendar's entry for each visit of the current workspace in the asked days."""
     for visit in fetch_all(
         connection, _CalendarVisit, _visits(query.actor, query.first, query.last)
     ):

@@ -60,7 +60,6 @@ def holders(
 
 
 def _joined(old: Holder | None, new: Holder) -> Holder:
-    """Combine two devices of one person."""
     if old is None:
         return new
     first = min(old, new, key=lambda holder: list(DeviceState).index(holder.state))

@@ -29,8 +29,6 @@ def _key(member: Mapping[str, str]) -> str:
 
 
 class PlanForm(PlaceForm):
-    """The plan of a visit. Those who go are ticked among the members of the delegation."""
-
     place = TextField("visits.place", required=True, width=2)
     day = DayField("visits.day", required=True, width=2)
     departure = HourField("visits.departure", required=True, width=2)
@@ -68,14 +66,11 @@ class PlanForm(PlaceForm):
             raise Invalid(field, "visits.planned_twice")
 
     def columns(self) -> dict[str, Any]:
-        """Return the values to store."""
         going = [person for key, person in self.people.items() if key in self.going.data]
         return {**self.data, "place": self.place_columns()["place"], "going": going}
 
 
 class RecordForm(Form):
-    """The typed parts of a visit's minutes: who received it, their view, and the findings."""
-
     hosts = LongTextField("visits.hosts", longest=1000)
     host_view = LongTextField("visits.host_view")
     findings = LongTextField("visits.findings")

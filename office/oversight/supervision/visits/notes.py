@@ -1,8 +1,7 @@
 """Stores the notes and photos that members send from a field visit.
 
-An entry is one note or photo taken on a field visit. A sending is one version of it from a device.
-It has the entry's key and a rising revision number, so that a repeated sending changes nothing. The
-record is the visit's minutes; `closed_at` is the id of the last entry that they hold once closed.
+A sending is one version of it from a device. It has the entry's key and a rising revision number,
+so that a repeated sending changes nothing.
 """
 
 import io
@@ -51,7 +50,6 @@ def of_visit(connection: Connection, visit: int, **having: object) -> Sequence[V
 
 
 def stored(connection: Connection, visit: int, sent: SentEntry) -> VisitEntry | None:
-    """Return the stored entry of which this is a sending, if there is one."""
     query = select(entries).filter_by(visit=visit, person=sent.person, key=sent.key)
     return fetch_first(connection, VisitEntry, query)
 
@@ -97,7 +95,6 @@ def _require_content(sent: SentEntry, *, has_photo: bool) -> None:
 
 
 def _require_room(connection: Connection, visit: int, kind: str) -> None:
-    """Refuse if the visit already has the most entries of this kind."""
     counted = select(func.count()).select_from(entries)
     count = connection.scalar(counted.filter_by(visit=visit, kind=kind, removed=False)) or 0
     if count >= MOST[kind]:

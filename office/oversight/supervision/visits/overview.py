@@ -1,8 +1,4 @@
-"""Visits with their state and counts, the same on the supervision's page and on their own.
-
-A holder is a person whose device may hold unsent notes. An audience is either those who go on the
-visit or its host. The record is the visit's minutes.
-"""
+"""Visits with their state and counts, the same on the supervision's page and on their own."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -52,7 +48,6 @@ class VisitView(Struct, frozen=True, kw_only=True):
         return bool(self.stored.day >= self.today and self.stored.closed_at is None)
 
     def names(self, state: str) -> list[str]:
-        """Return the names of those whose devices are in this `DeviceState`."""
         return [holder.name for holder in self.holders.values() if holder.state == state]
 
     def owes(self, audience: str) -> bool:
@@ -69,7 +64,6 @@ class Overview(Struct, frozen=True):
 
     @property
     def next(self) -> VisitView | None:
-        """The first visit that is today or still to come."""
         return next(
             (visit_view for visit_view in self.every if visit_view.status in ("today", "coming")),
             None,

@@ -1,9 +1,4 @@
-"""The programme and the record of a visit, as PDF and DOCX.
-
-The programme is the field visit's schedule, and the record is its minutes. An entry is one note or
-photo taken on a field visit. An entry's `site` is the spot where it was taken; a `Site` argument is
-the running web application.
-"""
+"""The programme and the record of a visit, as PDF and DOCX."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
@@ -59,7 +54,6 @@ def by_site(visit: Visit, noted: Iterable[VisitEntry]) -> dict[str, list[VisitEn
 
 
 def programme(site: Site, visit: Visit) -> Official:
-    """Compose the visit's programme: when, where, who, and what is planned."""
     t = partial(text, site.auth.settings.language)
     blocks = (
         *_opening(site, visit),
@@ -127,7 +121,6 @@ def _letterhead(site: Site, supervision: int) -> str:
 
 
 def _opening(site: Site, visit: Visit) -> Iterator[Paragraph]:
-    """Yield the parts that both papers begin with: when, where and who."""
     language = site.auth.settings.language
     t = partial(text, language)
     yield Paragraph(t("visits.paper_part_when"), Style.PART)

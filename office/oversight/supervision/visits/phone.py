@@ -1,8 +1,4 @@
-"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js.
-
-An entry is one note or photo taken on a field visit. A sending is one version of it, as the device
-submits it.
-"""
+"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js."""
 
 import re
 from functools import wraps
@@ -77,7 +73,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def save_without_script(request: PageRequest) -> Response:
-    """Take a note or a photo from a browser without scripts."""
     photo = request.upload.content if request.upload else b""
     key = fingerprint_of((submission_key(request), len(photo)))
     form = request.form | {"key": key, "revision": "1", "kind": PHOTO if photo else NOTE}
@@ -110,7 +105,6 @@ def save(request: PageRequest) -> Response:
 
 @_for_the_writer
 def device(request: PageRequest) -> Response:
-    """Record how many notes the user's device has not yet sent."""
     visit, device_key = _get_writable_visit(request), request.form.get("device", "")
     if not _KEY.fullmatch(device_key):
         raise UserError("doors.form_expired")
@@ -143,7 +137,6 @@ def photo(request: PageRequest) -> Response:
 
 
 def document(request: PageRequest) -> Response:
-    """Send one of the files that are attached to the visit."""
     return send_attachment(request, FILES.panel(request, _get_writable_visit(request)).files)
 
 
@@ -156,7 +149,6 @@ def _name(request: PageRequest) -> str:
 
 
 def _sending(request: PageRequest) -> SentEntry:
-    """Read a sending from the form, or refuse a malformed one."""
     key, revision, kind, at = (
         request.form.get(value, "") for value in ("key", "revision", "kind", "at")
     )
@@ -176,7 +168,6 @@ def _sending(request: PageRequest) -> SentEntry:
 
 
 def _save(request: PageRequest, sent: SentEntry) -> Visit:
-    """Store a sending with its photo, and return the visit."""
     old = notes.stored(request.db, store.get_writable_visit(request).id, sent)
     wanted = sent.kind == PHOTO and not (sent.removed or (old and old.photo))
     files = (

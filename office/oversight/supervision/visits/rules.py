@@ -1,8 +1,4 @@
-"""How far a visit is, and what the office can know of the notes in a device.
-
-Members take notes on a field visit on their phones, often offline, and each device reports how many
-it has not yet sent. The record is the visit's minutes.
-"""
+"""How far a visit is, and what the office can know of the notes in a device."""
 
 from datetime import date
 from enum import StrEnum, auto

@@ -1,8 +1,4 @@
-"""Loads a supervision's field visits, checks who may use them, and changes their state.
-
-A supervision's delegation is the team that carries it out. A visit's record is its minutes, and an
-entry is a note or photo taken on it.
-"""
+"""Loads a supervision's field visits, checks who may use them, and changes their state."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -39,21 +35,17 @@ BLANK = {"state": State.OPEN, "hosts": "", "host_view": "", "findings": "", "tol
 
 
 class Visit(FieldVisit, frozen=True):
-    """A visit with the title and legal basis of its supervision."""
-
     title: str
     basis: str
 
 
 def with_subject() -> Select[Any]:
-    """Select the columns of `Visit`."""
     stored = (column for column in visits.c if column is not visits.c.state)
     columns = *stored, PRESENT_STATE.label("state"), supervisions.c.title, supervisions.c.basis
     return select(*columns).join_from(visits, supervisions)
 
 
 def load_visit(connection: Connection, id: int) -> Visit:
-    """Return a visit, or raise NotFound."""
     return or_404(fetch_first(connection, Visit, with_subject().where(visits.c.id == id)))
 
 
@@ -63,7 +55,6 @@ def get_visit(connection: Connection, request: PageRequest) -> Visit:
 
 
 def keeps(connection: Connection, request: PageRequest, supervision: int) -> bool:
-    """Return whether the user manages a supervision."""
     return permissions.matches(connection, supervision, permissions.managed_by(actor_of(request)))
 
 

@@ -1,7 +1,4 @@
-"""Field visits, what was noted on them, and what each device last said that it holds.
-
-A supervision's delegation is the team that carries it out. A visit's record is its minutes.
-"""
+"""Field visits, what was noted on them, and what each device last said that it holds."""
 
 from datetime import date
 from typing import Any
@@ -46,8 +43,6 @@ visits = Table(
 
 
 class FieldVisit(Record, frozen=True):
-    """A delegation's visit to a place."""
-
     stored_in = visits
 
     id: int
@@ -87,8 +82,6 @@ entries = Table(
 
 
 class VisitEntry(Record, frozen=True):
-    """A note or a photo that somebody took on a visit."""
-
     stored_in = entries
 
     id: int
@@ -121,8 +114,6 @@ devices = Table(
 
 
 class VisitDevice(Record, frozen=True):
-    """What one person's device last reported about its unsent notes."""
-
     stored_in = devices
 
     id: str

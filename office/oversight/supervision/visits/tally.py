@@ -12,7 +12,6 @@ from office.oversight.supervision.visits.tables import PRESENT_STATE, visits
 
 @cached_sql
 def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
-    """Select each supervision with its counts of visits made and of all that are not cancelled."""
     result = func.count().filter((visits.c.day < today) | (visits.c.state != State.OPEN))
     own = visits.c.supervision.in_(ids), PRESENT_STATE != State.CANCELLED
     counted = select(visits.c.supervision, result, func.count()).where(*own)
@@ -20,6 +19,5 @@ def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
 
 
 def visits_made(connection: Connection, ids: list[int], today: date) -> dict[int, Tally]:
-    """Count each supervision's visits that are not cancelled, and those that were made."""
     rows = connection.execute(_counts(tuple(ids), today))
     return {id: Tally(done, total, total - done) for id, done, total in rows}

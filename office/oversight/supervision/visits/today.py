@@ -1,7 +1,4 @@
-"""To-dos about field visits, for those who go and for whoever entered the supervision.
-
-A visit's record is its minutes. A holder is a person whose device may hold unsent notes.
-"""
+"""To-dos about field visits, for those who go and for whoever entered the supervision."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -41,7 +38,6 @@ def _unsigned_near(day: date) -> Select[Any]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's to-dos for the recent and coming visits that they go on or own."""
     person = request.session.person
     near = fetch_all(request.db, _OwnedVisit, _unsigned_near(request.today))
     own = [stored for stored in near if stored.owner == person or person in store.people_on(stored)]

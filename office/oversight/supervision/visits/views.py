@@ -1,8 +1,4 @@
-"""A visit in the office: its plan, its page, its steps and its record.
-
-A visit is a field trip of a supervision's team, and its record is its minutes. An entry is one note
-or photo taken on a field visit.
-"""
+"""A visit in the office: its plan, its page, its steps and its record."""
 
 from typing import Any, NamedTuple
 
@@ -30,8 +26,6 @@ from office.oversight.supervision.visits.tables import entries, visits
 
 
 class _Topic(NamedTuple):
-    """The supervision for which a visit is planned."""
-
     id: int
     title: str
 
@@ -47,7 +41,6 @@ FILES = Attachments(visits, PATH, permissions.READ, permissions.READ, narrow=_ch
 
 
 def plan(request: PageRequest) -> Response:
-    """Plan a visit of the supervision in the address, or change the visit there."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save_plan(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     subject, visit, form = _planning(request.db, request)
@@ -82,7 +75,6 @@ def _save_plan(tx: Change, request: PageRequest) -> int | None:
 
 
 def wording(request: PageRequest) -> Response:
-    """Show or save the words of a visit's record."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save_wording(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     visit = store.get_managed_visit(request.db, request)
@@ -101,7 +93,6 @@ def _save_wording(tx: Change, request: PageRequest) -> int | None:
 
 
 def one(request: PageRequest) -> Response:
-    """Show a visit with its notes, its record and its people."""
     visit = store.get_visit(request.db, request)
     view, noted = (
         build_visit_views(request, [visit])[0],
@@ -123,7 +114,6 @@ def one(request: PageRequest) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Handle a button of a visit's page: change its state, notify, omit an entry, or undo."""
     visit = store.get_managed_visit(request.db, request)
     name = request.form.get("act", "")
     if "undo" in request.form:
@@ -168,6 +158,5 @@ def _undo(request: PageRequest, visit: Visit) -> Response:
 
 
 def paper(request: PageRequest) -> Response:
-    """Send a visit's programme or record."""
     visit = store.get_visit(request.db, request)
     return papers.as_download(request, visit, papers.PROGRAMME, papers.RECORD)

@@ -1,7 +1,6 @@
 """Finds the supervision work that a body of the council has done, or plans, in a period.
 
-Its monthly and yearly reports list that work. A group is a group of delegates. An appraisal is a
-committee's verification report on a draft.
+Its monthly and yearly reports list that work.
 """
 
 from collections.abc import Iterator

@@ -1,10 +1,4 @@
-"""Takes the council's programme to a session: its draft resolution, and its later changes.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. To file a draft is to put its PDF among the session's documents. A subject
-is the key that links an agenda item to a round.
-"""
+"""Takes the council's programme to a session: its draft resolution, and its later changes."""
 
 from collections.abc import Collection
 from typing import NamedTuple

@@ -1,7 +1,4 @@
-"""The legal days of a programme and of its reports. Most count from a regular session.
-
-A programme is one body's plan of supervision for a year.
-"""
+"""The legal days of a programme and of its reports. Most count from a regular session."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -25,7 +22,6 @@ def opening_of(outline: Outline) -> date | None:
 
 
 def regular_openings(schedule: Schedule) -> list[date]:
-    """Return the opening days of the council's regular sessions."""
     sessions = (schedule.outlines[number] for number in schedule.plenary)
     regular = (outline for outline in sessions if is_regular_session(outline.session))
     return [day for day in map(opening_of, regular) if day]
@@ -48,11 +44,9 @@ class LegalDays:
 
     @property
     def proposals(self) -> date | None:
-        """The last day for proposals."""
         return self._before("programme_proposals", self.adopting_session)
 
     def adoption(self, kind: str) -> date | None:
-        """Return the day by which a body of this kind must adopt its programme."""
         if kind in rules.DECEMBER_DAYS:
             return date(self._year - 1, 12, rules.DECEMBER_DAYS[kind])
         if kind == STANDING_COMMITTEE:
@@ -61,7 +55,6 @@ class LegalDays:
 
     @property
     def plan(self) -> date | None:
-        """The last day for the Standing Committee's plan."""
         return self._after("programme_plan", STANDING_COMMITTEE)
 
     def report(self, kind: str) -> date | None:

@@ -1,8 +1,4 @@
-"""What is typed of a proposal, and of a change to an adopted programme.
-
-A programme is one body's plan of supervision for a year, and a proposal asks to add an activity to
-it.
-"""
+"""What is typed of a proposal, and of a change to an adopted programme."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -63,7 +59,6 @@ class ProposalForm(PeriodForm):
             del self[name]
 
     def process(self, *args: Any, **values: Any) -> None:
-        """Set the lists of choices before the base class reads the submitted values."""
         for name, choices in self._choices.items():
             getattr(self, name).choices = choices
         super().process(*args, **values)
@@ -87,8 +82,6 @@ class ProposalForm(PeriodForm):
 
 
 class AdoptionForm(IssuedForm):
-    """The number and day of a paper, issued elsewhere, that adopts a programme or a change."""
-
     def __init__(self, language: str, sent: Mapping[str, str] | None, today: date) -> None:
         self._today = today
         super().__init__(language, sent)

@@ -1,8 +1,6 @@
 """Decides on proposals, and carries an adopted round over to the supervisions.
 
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. Only a thematic line gets a supervision of its own.
+Only a thematic line gets a supervision of its own.
 """
 
 import re
@@ -64,7 +62,6 @@ def check_unlocked(connection: Connection, programme: Programme) -> None:
 
 
 def propose(tx: Change, programme: Programme, **values: Any) -> int:
-    """Store a proposal for a programme, and return its id."""
     if sum(proposal.owner == tx.by.actor for proposal in programme.undecided) >= MOST_UNDECIDED:
         raise UserError("year.too_many", count=MOST_UNDECIDED)
     usual = {
@@ -119,7 +116,6 @@ def set_aside(
 
 
 def set_decision(tx: Change, programme: Programme, number: int, **values: Any) -> None:
-    """Update the decision of a round, or insert it."""
     if decision := programme.decisions.get(number):
         tx.update(decisions, decision.id, **values)
     else:
@@ -205,7 +201,6 @@ def _entered_already(connection: Connection, proposal: ProgrammeProposal) -> int
 
 
 def _open_supervision(tx: Change, proposal: ProgrammeProposal, owner: str) -> int:
-    """Create the supervision that a proposal describes, and return its id."""
     copied = ("title", "scope", "kind", "overseer", "unit", "first_day", "last_day")
     values = {name: getattr(proposal, name) for name in copied}
     id = int(tx.insert(supervisions, **values, owner=owner, basis="", remark=""))

@@ -1,8 +1,4 @@
-"""Warns if a body would be supervised twice at once, or a topic again. It never refuses.
-
-A subject is here a supervision's topic. A proposal asks to put a supervision into a year's
-programme.
-"""
+"""Warns if a body would be supervised twice at once, or a topic again. It never refuses."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -69,7 +65,6 @@ class Plans:
         return found
 
     def for_proposal(self, programme: Programme, proposal: ProgrammeProposal) -> list[Overlap]:
-        """Return the overlaps that a proposal would have if it were adopted."""
         line = programme.line_changed_by(proposal)
         added = line.proposal if line else proposal
         if added.activity != THEMATIC or proposal.action == Action.DROP:

@@ -1,9 +1,7 @@
 """Words a programme, its changes and its plan from the accepted proposals.
 
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. A paper's `key` is `<year>-<body>-<round>`; each `…_paper` function returns
-None if there is no such paper.
+A paper's `key` is `<year>-<body>-<round>`; each `…_paper` function returns None if there is no such
+paper.
 """
 
 from collections.abc import Iterable, Iterator
@@ -47,7 +45,6 @@ def parent_of(request: PageRequest, programme: Programme) -> tuple[str, str]:
 
 
 def _describe(programme: Programme, proposal: ProgrammeProposal) -> str:
-    """Return the sentences that describe one line of a programme."""
     activity = say(f"year.activity_{proposal.activity}")
     parts = [f"{activity}: “{inline(proposal.title)}”."]
     if proposal.scope:
@@ -74,14 +71,12 @@ def describe_change(programme: Programme, proposal: ProgrammeProposal) -> str:
 
 
 def _numbered(programme: Programme, number: int) -> Iterator[str]:
-    """Yield the numbered paragraphs of a round's proposals."""
     for at, proposal in enumerate(programme.in_round(number), 1):
         describe = _describe if proposal.action == Action.ADD and not number else describe_change
         yield f"{at}. {describe(programme, proposal)}"
 
 
 def _programme_text(programme: Programme, number: int) -> str:
-    """Return the text of the paper that adopts a round."""
     names = {"year": programme.year, "by": programme.body.name("vi")}
     if programme.body.unit:
         opening = say("year.paper_changes" if number else "year.paper_contents")
@@ -92,7 +87,6 @@ def _programme_text(programme: Programme, number: int) -> str:
 
 
 def draft_resolution(programme: Programme, council: str) -> Official:
-    """Return the council's draft resolution on its programme."""
     words = _programme_text(programme, 0), say("year.usual_council")
     return Official(
         kind=say("outgoing.type_resolution").upper(),

@@ -1,8 +1,4 @@
-"""Takes and corrects proposals, in the office and on a delegate's own page.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A
-proposal asks to add, move or drop a line. The programme's keeper is whoever may decide on it.
-"""
+"""Takes and corrects proposals, in the office and on a delegate's own page."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -39,7 +35,6 @@ WHOLE = (COUNCIL, STANDING_COMMITTEE)  # anybody inside proposes for these
 
 
 def may_propose(request: PageRequest, programme: Programme) -> bool:
-    """Return whether the user may propose a line for a programme."""
     kind = programme.body.kind
     return kind in WHOLE or (kind != "group" and programme.kept_by(actor_of(request)))
 
@@ -61,8 +56,6 @@ def get_proposal(programme: Programme, id: str) -> ProgrammeProposal:
 
 
 def edit(request: PageRequest) -> Response:
-    """Enter a proposal, or correct the one in the address."""
-
     def load(connection: Connection) -> tuple[Programme, ProgrammeProposal | None]:
         """Return the programme and any proposal. Raise NotFound if the user may not edit."""
         programme = store.get_programme(connection, request)
@@ -107,7 +100,6 @@ def _office_form(
     programme: Programme,
     proposal: ProgrammeProposal | None,
 ) -> ProposalForm:
-    """Return a proposal's form, with the fields that this user and this programme need."""
     language, kind, actor = request.user.language, programme.body.kind, actor_of(request)
     choices: dict[str, Mapping[str, str]] = {}
     if kind in WHOLE:
@@ -157,8 +149,6 @@ def _delegate_columns(person: str, title: str) -> dict[str, Any]:
 
 
 def change(request: PageRequest) -> Response:
-    """Move or drop a line of an adopted programme."""
-
     def load(connection: Connection) -> tuple[Programme, Line]:
         programme = store.get_programme(connection, request)
         line = programme.lines.get(parse_id(request.path["id"]))
@@ -182,7 +172,6 @@ def change(request: PageRequest) -> Response:
 
 
 def own(request: PageRequest) -> Response:
-    """Show or save the form on which a delegate proposes a topic or their own supervision."""
     person, language, year = request.session.person, request.user.language, request.today.year
     name = accounts.name_of(request.site.auth, person)
     choices = {"programme": {key: text(language, f"year.own_{key}") for key in (*WHOLE, DELEGATE)}}

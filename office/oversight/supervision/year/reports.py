@@ -1,7 +1,6 @@
 """Writes a body's monthly and yearly reports on its supervision work from the stored data.
 
-A return is the monthly report, and month 0 means the whole year. A programme is the body's plan for
-the year, and each of its `lines` is one planned activity. A paper's `key` is
+A return is the monthly report, and month 0 means the whole year. A paper's `key` is
 `<year>-<body>-<month>`.
 """
 
@@ -65,7 +64,6 @@ class ReportWriter:
         return self.of_month(month) if month else self.of_year()
 
     def of_month(self, month: int) -> Iterator[str]:
-        """Yield a month's work, and the plans for the next."""
         this, following = (month_of(self._programme.year, month + at) for at in (0, 1))
         yield say("year.paper_month")
         yield from self._work(this)
@@ -74,7 +72,6 @@ class ReportWriter:
         yield from _sections(coming=coming, visits=self._visits(following))
 
     def of_year(self) -> Iterator[str]:
-        """Yield how the programme was fulfilled, and the year's work."""
         year = year_of(self._programme.year)
         yield say("year.paper_fulfilment")
         own = [self._programme]
@@ -156,7 +153,6 @@ class ReportWriter:
         )
 
     def _supervisions(self, period: Period) -> Iterator[tuple[str, ...]]:
-        """Yield a table row for each of the body's supervisions in a period."""
         own = activity.under_way(period), activity.carried_out_by(self._body, period)
         query = select(supervisions).where(*own).order_by(*supervisions.c["first_day", "id"])
         for supervision in fetch_all(self._connection, Supervision, query):
@@ -180,7 +176,6 @@ class ReportWriter:
         return say("year.paper_companions", count=len(names))
 
     def _visits(self, period: Period) -> Iterator[tuple[str, ...]]:
-        """Yield a table row for each of the body's visits in a period."""
         query = (
             with_subject()
             .where(in_workspace(supervisions), activity.carried_out_by(self._body, period))

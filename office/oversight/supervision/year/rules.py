@@ -1,9 +1,4 @@
-"""What a programme holds after its changes, its legal days, and when two supervisions overlap.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. A subject is here a supervision's topic.
-"""
+"""What a programme holds after its changes, its legal days, and when two supervisions overlap."""
 
 import re
 from calendar import monthrange

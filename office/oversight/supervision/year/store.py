@@ -1,10 +1,4 @@
-"""Reads the bodies' programmes, and says who keeps each.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. To keep a programme is to decide on it and write its papers. A subject is
-the key of a paper or an agenda item, such as `programme:2027-council-0`.
-"""
+"""Reads the bodies' programmes, and says who keeps each."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -63,8 +57,6 @@ class ProgrammeBody(NamedTuple):
 
 @dataclass(frozen=True)
 class Programme:
-    """One body's proposals and decisions for one year."""
-
     year: int
     body: ProgrammeBody
     proposals: Sequence[ProgrammeProposal]

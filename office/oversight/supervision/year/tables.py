@@ -2,8 +2,6 @@
 
 `programme` is `council`, `standing`, a committee's id, or `delegate` for delegates' own.
 Round 0 adopts a programme, and each later round changes it.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it.
 """
 
 from datetime import date
@@ -48,8 +46,6 @@ proposals = Table(
 
 
 class ProgrammeProposal(Record, frozen=True):
-    """A proposal to add a line to a programme, or to move or drop one."""
-
     stored_in = proposals
 
     id: int
@@ -96,8 +92,6 @@ decisions = Table(
 
 
 class ProgrammeDecision(Record, frozen=True):
-    """The paper that adopts one round of a programme."""
-
     stored_in = decisions
 
     id: int

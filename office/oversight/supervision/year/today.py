@@ -1,8 +1,4 @@
-"""To-dos of the supervision year, for the office and for the heads of committees and groups.
-
-A programme is one body's plan of supervision for a year; round 0 adopts it, and later rounds change
-it. A return is a body's monthly report.
-"""
+"""To-dos of the supervision year, for the office and for the heads of committees and groups."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -51,7 +47,6 @@ class Duties:
         self._today, self._language = request.today, request.user.language
 
     def _load(self, year: int) -> tuple[list[Programme], LegalDays]:
-        """Return the user's programmes of a year, and that year's legal days."""
         programmes = store.load_programmes(self._connection, year)
         days = LegalDays(self._connection, self._request.site.sessions.schedule(), programmes)
         in_office = self._request.user.may(OFFICE)

@@ -1,9 +1,4 @@
-"""One body's year: its proposals, programme and reports, and the one next step.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. To keep a programme is to be allowed to decide on it.
-"""
+"""One body's year: its proposals, programme and reports, and the one next step."""
 
 from typing import Any
 
@@ -47,7 +42,6 @@ def overview(request: PageRequest, year: int) -> dict[str, Any]:
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show one body's proposals, programme and papers for a year."""
     with request.site.office.connect() as connection:
         programme = store.get_programme(connection, request)
         programmes = store.load_programmes(connection, programme.year)
@@ -158,7 +152,6 @@ def unrecord(request: PageRequest) -> Response:
 
 
 def put_on_agenda(request: PageRequest) -> Response:
-    """Take the council's programme to the chosen session."""
     programme = _get_kept(request.db, request)
     try:
         agenda.file_draft(request, programme, parse_id(request.form.get("session", "")))
@@ -168,7 +161,6 @@ def put_on_agenda(request: PageRequest) -> Response:
 
 
 def report_changes(request: PageRequest) -> Response:
-    """Put the unreported changes of the council's programme on the next session's agenda."""
     programme = _get_kept(request.db, request)
     try:
         agenda.report_changes(request, programme)

@@ -1,8 +1,7 @@
 """Pairs a package's attachments with the lines of its manifest.
 
-The manifest is the package's list of its files. A `Picker` reads elements from the XML tree, a
-`Payload` holds one file's decoded bytes, and the `Spool` owns all payloads. `CARRIERS` are the
-names of the elements in which vendors put the bytes.
+The manifest is the package's list of its files. `CARRIERS` are the names of the elements in which
+vendors put the bytes.
 """
 
 import mimetypes

@@ -1,8 +1,4 @@
-"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk.
-
-A package is one edXML message. `Leniency` records each departure from the standard that is
-forgiven, or refuses it if strict.
-"""
+"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk."""
 
 import codecs
 import re
@@ -45,7 +41,6 @@ def repair_package(source: IO[bytes], limit: int, leniency: Leniency) -> Iterato
 
 
 def _within(source: IO[bytes], limit: int) -> Iterator[bytes]:
-    """Yield a file's chunks, and raise BadPackage once they exceed the limit."""
     size = 0
     for chunk in iter(partial(source.read, CHUNK), b""):
         require_within(size := size + len(chunk), limit)
@@ -118,7 +113,6 @@ class _Characters:
         return b"".join([*pieces, data[done : max(done, safe)]]), data[max(done, safe) :]
 
     def _markup(self, markup: bytes) -> bytes:
-        """Repair a reference, or note that a CDATA section or a comment begins or ends."""
         self._met += 1
         if self._met > MOST_MARKUP:
             raise BadPackage("edxml.too_complex")

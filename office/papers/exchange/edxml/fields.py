@@ -1,7 +1,4 @@
 """Reads the fields of an edXML message from its XML tree, and keeps the elements it does not know.
-
-A `Field` of `layout.py` says at which path a value stands and how it is parsed. An organ is a body
-that sends or receives. `key_of` reduces a tag to a form that all vendors' spellings share.
 """
 
 from collections.abc import Iterable, Iterator

@@ -22,8 +22,6 @@ class Purpose(IntEnum):
 
 
 class Organ(Struct, frozen=True):
-    """A body that sends or receives documents, known by its identifier."""
-
     id: str
     name: str = ""
     superior: str = ""

@@ -2,9 +2,6 @@
 
 Expat is driven directly, since tree builders hold a text node whole. Prefixes are resolved here,
 since vendors leave some undeclared.
-
-A package is one edXML message. `Leniency` records each departure from the standard that is
-forgiven, or refuses it if strict.
 """
 
 import re

@@ -1,8 +1,4 @@
-"""Reads an edXML package, which holds a document or a status, as any vendor writes it.
-
-`Leniency` records each departure from the standard that is forgiven, or refuses it if strict. The
-`Spool` takes the attachments' bytes, and a `Picker` reads fields from the XML tree.
-"""
+"""Reads an edXML package, which holds a document or a status, as any vendor writes it."""
 
 from io import BytesIO
 from pathlib import Path
@@ -50,7 +46,6 @@ def read(
 
 
 def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Message:
-    """Parse and validate a package, and return its message with attachments and warnings."""
     parser = Parser(spool, leniency)
     try:
         picker = Picker(parser.parse(source, limit), leniency)
@@ -69,7 +64,6 @@ def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Me
 
 
 def _message(picker: Picker) -> Message:
-    """Build the document or the status from the header, without attachments."""
     headers = picker.parts("MessageHeader") or picker.parts("Status")
     if not headers and key_of(picker.root.tag) == "status":
         headers = [picker.root]

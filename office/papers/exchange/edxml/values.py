@@ -64,10 +64,7 @@ def _truth(text: str) -> bool:
 
 
 def up_to(most: int) -> Spelling:
-    """Return the spelling of a whole number from 0 to `most`."""
-
     def checked(value: str | int) -> int:
-        """Return the value as an integer, or raise ValueError if it is out of range."""
         return range(most + 1).index(int(value))
 
     return Spelling(checked, lambda value: str(checked(value)))

@@ -44,7 +44,6 @@ def serialize_message(message: Message) -> bytes:
 
 
 def _encoded_size(attachment: Attachment) -> int:
-    """Return an attachment's size in base64."""
     with attachment.open() as file:
         return (file.seek(0, SEEK_END) + 2) // 3 * 4
 

@@ -1,8 +1,4 @@
-"""Reads the JSON answers of real axes, which differ in the case of keys and the types of values.
-
-An axis is a government service that carries documents between bodies, and a package is one XML
-message on it.
-"""
+"""Reads the JSON answers of real axes, which differ in the case of keys and the types of values."""
 
 import re
 from base64 import b64decode
@@ -53,8 +49,6 @@ class Fields:
 
 
 class Answer(Fields):
-    """An axis's answer to one call, with its HTTP status."""
-
     def __init__(self, response: Response, limit: int, secrets: Iterable[str]) -> None:
         """Read a response whatever its HTTP status. Raise Rejected if it exceeds the limit."""
         buffer = BytesIO()
@@ -86,7 +80,6 @@ class Answer(Fields):
         return f"{words} (ErrorCode {code})".lstrip() if code else words
 
     def entries(self) -> Iterator[Fields]:
-        """Return the objects in the answer's `data` list."""
         if bytes(memoryview(self.raw("data"))[:4]) in (b"null", b'""', b"{}"):
             return iter(())
         try:

@@ -1,10 +1,4 @@
-"""The end for our own simple protocol: a bearer token, and one JSON POST for each operation.
-
-An end is a client that exchanges packages with the axis, the service that carries documents between
-bodies. A package is one edXML message: a document or a status. To settle one is to tell the other
-side that it was fetched, so that it leaves the list of those that wait. `Away` means "try again
-later", and `Rejected` that this one package will never pass.
-"""
+"""The end for our own simple protocol: a bearer token, and one JSON POST for each operation."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -64,7 +58,6 @@ class AxisEnd:
         return [delivery.id for delivery in listed[:LISTED]]
 
     def probe(self) -> int:
-        """Test the connection, and return how many packages wait."""
         return len(self.waiting())
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
@@ -84,11 +77,9 @@ class AxisEnd:
         return self._ask("getAgenciesList", Answer[list[Agency]])
 
     def sent(self) -> list[Delivery]:
-        """Return the server's entries for the packages that we have sent."""
         return self._ask("getSentEdocList", Answer[list[Delivery]])
 
     def register(self, agency: Agency) -> None:
-        """Add a body to the server's list, or update its entry."""
         fields = msgspec.structs.asdict(agency)
         del fields["former_code"], fields["portal"]  # not part of this protocol
         self._ask("registerAgency", Answer[object], **fields)
@@ -101,7 +92,6 @@ class AxisEnd:
         return self._ask("getSynchronizeUnit", Answer[list[Agency]])
 
     def _ask[Data](self, operation: str, shape: type[Answer[Data]], **asked: str) -> Data:
-        """Post an operation's arguments as JSON, and return the answer's data."""
         with self._posted(operation, _json(asked), {}) as answer:
             return _decoded(answer, shape).data
 

@@ -1,7 +1,4 @@
-"""The axis on the administrator's page of connections.
-
-The axis is the government's service that carries documents between bodies.
-"""
+"""The axis on the administrator's page of connections."""
 
 from sqlalchemy import Engine
 

@@ -1,10 +1,4 @@
-"""The eDoc operations that the national axis and the provinces' gateways have in common.
-
-Both carry documents between bodies. A package is one edXML message: a document or a status. To
-settle one is to tell the other side that it was fetched, so that it leaves the list of those that
-wait. `Away` means "try again later", `Refused` the same for one package, `Unanswered` that the
-outcome is unknown, and `Rejected` that this one package will never pass.
-"""
+"""The eDoc operations that the national axis and the provinces' gateways have in common."""
 
 import re
 from abc import ABC, abstractmethod
@@ -94,7 +88,6 @@ class EdocEnd(ABC):
         return list(dict.fromkeys(filter(_is_id, ids)))
 
     def probe(self) -> int:
-        """Test the connection, and return how many packages wait."""
         return len(self.waiting())
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
@@ -202,7 +195,6 @@ def require_settings(**values: str) -> None:
 
 
 def _service(kind: Kind) -> dict[str, str]:
-    """Return the parameters that choose between documents and statuses."""
     return {"servicetype": "eDoc", "messagetype": kind}
 
 

@@ -1,8 +1,4 @@
-"""Chooses the end that the settings name.
-
-An end is the transport for exchanging documents with other bodies: a shared folder, or a server
-that speaks our simple protocol, the national axis's (`vdxp`) or a provincial gateway's.
-"""
+"""Chooses the end that the settings name."""
 
 from msgspec.structs import replace
 

@@ -1,9 +1,6 @@
 """The end that is a folder: shared, carried on a stick, or served by the province's adapter.
 
 Each body has a subfolder in it, its tray, which is named by its identifier.
-
-An end is a transport for exchanging packages, and a package is one edXML file. `Away` means "try
-again later", and `Rejected` that this one package will never pass.
 """
 
 import errno
@@ -109,7 +106,6 @@ class FolderEnd:
         return f"{self.organ} {known.st_size} {known.st_mtime_ns}"
 
     def _folder(self, name: str) -> Path:
-        """Return a subfolder, and make it if it is missing."""
         with suppress(FileExistsError):
             (self.root / name).mkdir()
             self._share(self.root / name, 0o2777)

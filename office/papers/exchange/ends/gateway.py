@@ -1,7 +1,6 @@
 """A province's LGSP gateway: the axis's operations behind OAuth2, on paths of its own.
 
-The gateway connects a province's bodies to the axis, the national service that carries documents
-between bodies. `EdocEnd` has the operations; this adds routes, tokens and paging.
+`EdocEnd` has the operations; this adds routes, tokens and paging.
 """
 
 from collections.abc import Iterator
@@ -58,7 +57,6 @@ class GatewayEnd(EdocEnd):
         return count
 
     def agencies(self) -> list[Agency]:
-        """Return the bodies in force that the gateway lists."""
         return read_agencies(self._directory())
 
     def register(self, agency: Agency) -> None:

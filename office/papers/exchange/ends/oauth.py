@@ -64,7 +64,6 @@ class OAuthClient(Struct, frozen=True):
         return Token(value, asked_at + seconds - MARGIN_SECONDS)
 
     def _post(self, scope: str) -> Answer:
-        """Post the client-credentials grant for a scope, and return the server's answer."""
         fields = {
             "grant_type": "client_credentials",
             "scope": scope,

@@ -1,7 +1,4 @@
-"""What every end does with a package: find its recipients, and copy it within bounds.
-
-An end is a transport for exchanging documents, and a package is one edXML message.
-"""
+"""What every end does with a package: find its recipients, and copy it within bounds."""
 
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
@@ -34,7 +31,6 @@ def read_deliverable(package: IO[bytes], sender: str, limit: int) -> Message:
 
 
 def chunks_of(file: IO[bytes]) -> Iterator[bytes]:
-    """Yield a file's content from its start."""
     file.seek(0)
     while chunk := file.read(CHUNK):
         yield chunk

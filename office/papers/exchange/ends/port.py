@@ -1,10 +1,4 @@
-"""The interface of every end, and the errors that it may raise.
-
-An end is a transport for exchanging packages with other bodies: a shared folder, or an axis, which
-is a government service that carries them. A package is one edXML message: a document or a status.
-To settle one is to tell the other side that it was fetched, so that it leaves the list of those
-that wait.
-"""
+"""The interface of every end, and the errors that it may raise."""
 
 from collections.abc import Collection
 from typing import IO, Literal, Protocol
@@ -40,8 +34,6 @@ class Unanswered(Away):
 
 
 class Agency(Struct, frozen=True, kw_only=True):
-    """A body as an end lists it."""
-
     code: str
     name: str = ""
     pcode: str = ""  # of its superior

@@ -1,8 +1,4 @@
-"""Streams one POST to an axis, and names the cause when that fails.
-
-An axis is a government service that carries documents between bodies. `Away` is raised if a call
-fails, and its subclass `Unanswered` if the request may have arrived all the same.
-"""
+"""Streams one POST to an axis, and names the cause when that fails."""
 
 import re
 import socket

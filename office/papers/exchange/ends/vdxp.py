@@ -1,6 +1,5 @@
 """The National Document Axis, called as VNPT's kit calls it: arguments in signed headers.
 
-The axis carries documents between bodies, and the kit is its vendor's Java client library.
 `EdocEnd` has the operations on packages (edXML messages); this adds signing and the list of bodies.
 """
 
@@ -36,7 +35,6 @@ class VdxpEnd(EdocEnd):
         self._secret = secret
 
     def agencies(self) -> list[Agency]:
-        """Return the bodies in force that the axis lists."""
         return read_agencies(self._ask(Call("getAgenciesList")).entries())
 
     def units(self) -> list[Agency]:

@@ -1,8 +1,6 @@
 """Finds bodies by an identifier or by a line of "Nơi nhận", as they stand on one day.
 
-"Nơi nhận" is the list of recipients at the foot of a paper. A body's code is its identifier in the
-exchange of documents. Its other names (`also`) may be shared, so that one line can mean a group of
-bodies.
+Its other names (`also`) may be shared, so that one line can mean a group of bodies.
 """
 
 import re

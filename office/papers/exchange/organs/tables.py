@@ -1,7 +1,6 @@
 """The directory's table, with one row for each body under one name.
 
-The directory is the address book for the exchange of documents. A code is a body's identifier
-there, and `also` lists other names that mean it.
+A code is a body's identifier there, and `also` lists other names that mean it.
 """
 
 from datetime import date

@@ -31,7 +31,6 @@ class Faults(Struct, frozen=True, kw_only=True):
     broken: tuple[str, ...] = ()  # the ids of packages that are listed but cannot be fetched
 
     def of(self, operation: str) -> Faults:
-        """Return the faults that apply to an operation."""
         return self if self.only in ("", operation) else Faults()
 
 

@@ -1,9 +1,4 @@
-"""Answers as a province's gateway does, with one OAuth2 token for each scope.
-
-The gateway is a service that carries documents between bodies, and this simulates it. Each route's
-handler reads the request and calls `System`, which does the work for the calling client. `Faults`
-are the failures that the simulator is set to imitate.
-"""
+"""Answers as a province's gateway does, with one OAuth2 token for each scope."""
 
 import hmac
 import secrets
@@ -57,7 +52,6 @@ class Gateway:
         self._tokens.clear()
 
     def is_for(self, request: Request) -> bool:
-        """Return whether a request uses the gateway's protocol."""
         return request.path in (TOKEN_PATH, *self.routes) or "SystemCode" in request.headers
 
     def answer(self, request: Request, state: State, faults: Faults) -> Response:
@@ -79,7 +73,6 @@ class Gateway:
         return wire.success(route.run(system, request), faults.variants)
 
     def _issue(self, request: Request) -> Response:
-        """Answer a request for a token."""
         if request.headers.get_content_type() != FORM:
             return _denied(HTTPStatus.BAD_REQUEST, "invalid_request", f"Needs {FORM}")
         form = dict(parse_qsl(request.content().decode()))
@@ -100,7 +93,6 @@ class Gateway:
         return Response(msgspec.json.encode(issued))
 
     def _token_of(self, request: Request) -> Token | None:
-        """Return the unexpired token that a request bears, or None."""
         for token in self._tokens.copy():
             if _authorized(request, f"Bearer {token.value}") and time.monotonic() < token.expires:
                 return token
@@ -121,7 +113,6 @@ def _kind(request: Request) -> str:
 
 
 def _key(request: Request) -> str:
-    """Return the id of the package that a request is about."""
     return request.headers.get("docId", "")
 
 

@@ -1,8 +1,6 @@
 """The simulated document exchange's operations in our own simple protocol, for one caller.
 
-A package is one edXML message: a document or a status. To settle one is to tell the other side that
-it was fetched, so that it leaves the list of those that wait. `organ` is the calling body's
-identifier. `Faults` are the failures that the simulator is set to imitate.
+`organ` is the calling body's identifier.
 """
 
 from collections.abc import Callable
@@ -40,7 +38,6 @@ class Call(Struct, frozen=True):
     body: IO[bytes]
 
     def asked[Shape](self, shape: type[Shape]) -> Shape:
-        """Decode the call's JSON body as this type."""
         self.body.seek(0)
         return msgspec.json.decode(self.body.read(CHUNK), type=shape)
 

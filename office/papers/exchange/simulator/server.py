@@ -1,9 +1,7 @@
 """Serves the simulated axis over HTTP, to this machine alone.
 
-The axis is the government's service that carries documents between bodies. The three protocols are
-our own simple one and two "real" ones: the national axis's (`vdxp`) and a provincial gateway's. The
-kit is the national axis's client library. `Faults` are the failures that the simulator is set to
-imitate.
+The three protocols are our own simple one and two "real" ones: the national axis's (`vdxp`) and a
+provincial gateway's.
 """
 
 import hmac
@@ -144,14 +142,12 @@ class _Handler(BaseHTTPRequestHandler):
             return _failure(HTTPStatus.SERVICE_UNAVAILABLE)
 
     def _real_answer(self, request: Request, faults: Faults) -> Response:
-        """Answer a request in the protocol of the national axis or of a gateway."""
         with open_state(self.server.folder, self.server.bodies) as state:
             if vdxp.is_for(request):
                 return vdxp.answer(request, state, faults, self.server.secret)
             return self.server.gateway.answer(request, state, faults)
 
     def _own_answer(self, request: Request, faults: Faults) -> Response:
-        """Answer a request in our own simple protocol."""
         if request.method != "POST" or self.path not in OPERATIONS:
             return _failure(HTTPStatus.NOT_FOUND)
         digest = self.headers.get("sha256", "").lower()

@@ -1,8 +1,6 @@
 """What the simulator keeps on disk: bodies and deliveries in SQLite, packages by their digest.
 
-A package is one edXML message: a document or a status. To settle one is to tell the other side that
-it was fetched, so that it leaves the list of those that wait. A delivery is one package for one
-recipient, and an organ is a body's identifier.
+A delivery is one package for one recipient, and an organ is a body's identifier.
 """
 
 import secrets
@@ -77,8 +75,6 @@ class Copy(Struct, frozen=True):
 
 
 class State:
-    """The simulator's database, within one transaction."""
-
     def __init__(self, folder: Path, connection: sqlite3.Connection, generated: int) -> None:
         self.folder = folder
         self.generated = generated  # how many bodies are listed beside the stored ones
@@ -124,7 +120,6 @@ class State:
         return key
 
     def _describe(self, key: str, message: Message) -> None:
-        """Store what the lists of packages show about a message."""
         at = f"{localtime(machine_time()):%d/%m/%Y %H:%M:%S}"
         title = message.subject if isinstance(message, Document) else message.description
         notation = message.code if isinstance(message, Document) else message.about.code
@@ -195,6 +190,5 @@ def open_state(folder: Path, generated: int = 0) -> Iterator[State]:
 
 
 def prepare(folder: Path) -> None:
-    """Create the simulator's database, if it does not exist yet."""
     with open_state(folder):
         pass

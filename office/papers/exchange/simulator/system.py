@@ -1,10 +1,6 @@
 """The operations of a real axis, for one system that has signed in by either protocol.
 
-The axis is the government's service that carries documents between bodies. This simulates it. A
-package is one edXML message: a document or a status. To settle one is to tell the other side that
-it was fetched, so that it leaves the list of those that wait. A copy is one package for one
-recipient, and `key` is an id of either. `Faults` are the failures that the simulator is set to
-imitate.
+A copy is one package for one recipient, and `key` is an id of either.
 """
 
 from collections.abc import Iterator, Mapping
@@ -142,7 +138,6 @@ class System(Struct, frozen=True):
 
 
 def asked_kind(parameters: Mapping[str, str]) -> str:
-    """Return the kind of package that a request names: "edoc" or "status"."""
     require(parameters.get("servicetype") == "eDoc", "servicetype")
     require(parameters.get("messagetype") in ("edoc", "status"), "messagetype")
     return parameters["messagetype"]

@@ -1,8 +1,4 @@
-"""Answers as the National Document Axis does, to requests that are signed as its kit signs them.
-
-The axis carries documents between bodies, and this simulates it. The kit is its vendor's client
-library. Each operation's handler reads the call and leaves the work to `System`.
-"""
+"""Answers as the National Document Axis does, to requests that are signed as its kit signs them."""
 
 import hmac
 import re

@@ -52,7 +52,6 @@ class Response(Struct, frozen=True):
 
 
 def system_id(*organs: str) -> str:
-    """Return the id of the system that serves these bodies."""
     return SYSTEM_PREFIX + "+".join(organs)
 
 
@@ -67,7 +66,6 @@ def served_by(system: str) -> tuple[str, ...]:
 
 
 def require(holds: object, name: str) -> None:
-    """Refuse the request, naming the faulty part, unless the condition holds."""
     if not holds:
         raise UserError("simulator.bad_request", name=name)
 

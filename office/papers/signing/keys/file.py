@@ -22,8 +22,6 @@ SIGNS_ONLY = x509.KeyUsage(True, True, False, False, False, False, False, False,
 
 
 class FileKey(Struct, frozen=True, dict=True):
-    """A key in a PKCS#12 file, with the file's password."""
-
     content: bytes
     password: str
 

@@ -1,8 +1,6 @@
 """A key at a signing service that speaks version 1 of the Cloud Signature Consortium's API.
 
-A credential is one of the signer's keys at the service. A grant is the service's permission to sign
-(its "SAD"), obtained with a PIN or one-time code. The holder is the person or body whose
-certificate must sign.
+A grant is the service's permission to sign (its "SAD"), obtained with a PIN or one-time code.
 """
 
 import asyncio

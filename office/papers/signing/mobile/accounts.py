@@ -16,8 +16,6 @@ from office.papers.signing.mobile.tables import accounts
 
 
 class Account(Struct, frozen=True):
-    """A signer's account at a service, with its user id decrypted."""
-
     id: int
     service: str
     user_id: str

@@ -1,7 +1,6 @@
 """What a child process does for phone signing. The libraries load inside the function.
 
-A credential is one of the signer's keys at the service. It is fit if its certificate is in force,
-trusted and meant for signing. The holder is the person or body whose certificate must sign.
+It is fit if its certificate is in force, trusted and meant for signing.
 """
 
 from contextlib import suppress

@@ -1,10 +1,8 @@
 """Takes a batch through its phases. Each run does one, so that waiting occupies no worker.
 
-A batch is the papers that one signer signs through a phone in one go; an item is one of them. Its
-phases are: prepare the digests, send them to the service, poll until the signer has confirmed on
-the phone, and embed the signatures. They repeat until no paper is open. A stamp is what one
-signature field shows. A person signs one; issuing a paper takes three: number, date and seal. An
-allotment is the number and date that a paper gets when it is issued.
+Its phases are: prepare the digests, send them to the service, poll until the signer has confirmed
+on the phone, and embed the signatures. They repeat until no paper is open. A person signs one;
+issuing a paper takes three: number, date and seal.
 """
 
 import secrets
@@ -323,7 +321,6 @@ class BatchRun:
             yield connection
 
     def _set(self, **values: object) -> None:
-        """Update columns of the batch."""
         with self._write() as connection:
             connection.execute(batches.update().filter_by(id=self.batch.id).values(values))
 
@@ -338,7 +335,6 @@ class BatchRun:
             connection.execute(items.update().filter_by(id=item.id).values(values))
 
     def _refuse(self, item: BatchItem, error: UserError) -> None:
-        """Give up one paper, and record why."""
         if error.reason == "outgoing.moved_on":
             error = UserError("mobile.changed")
         self._set_item(item, state=ItemState.REFUSED, error=dump_error(error), **CLEARED)

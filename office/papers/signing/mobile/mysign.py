@@ -1,8 +1,4 @@
-"""The client for Viettel MySign.
-
-It implements `services.Service`. A credential is one of the signer's keys at the service. A label
-names one document in a request.
-"""
+"""The client for Viettel MySign."""
 
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
@@ -96,7 +92,6 @@ class MySign:
         self._token_key = (self._url, *self._account.values())
 
     def credentials(self) -> list[Credential]:
-        """Return the account's usable keys."""
         body = {**self._account, "certificates": "chain", "certInfo": True, "authInfo": True}
         listed = self._call("certificates/info", body).json(list[Certificate])
         return [credential for entry in listed if (credential := entry.credential())]
@@ -106,7 +101,6 @@ class MySign:
         return ""
 
     def send(self, request: str, credential: str, digests: Mapping[str, bytes]) -> str:
-        """Ask the signer's phone to sign the digests, and return the id to poll."""
         body = {
             **self._client,
             "credentialID": credential,
@@ -146,7 +140,6 @@ class MySign:
         return _check(reply)
 
     def _login(self) -> str:
-        """Sign in, and cache and return the access token."""
         try:
             login = _check(self._post("ras/v1/login", self._account)).json(Login)
         except ServiceError as error:

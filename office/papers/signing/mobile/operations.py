@@ -1,9 +1,7 @@
 """Links a signer's account at a phone signing service, and starts a batch.
 
-A batch is the papers that one signer signs through a phone in one go; an item is one of them.
-`seal` names the body whose seal is used, and is "" for a person's own signature. The holder is the
-person or body whose certificate must sign. An edition is a paper's id with the digest of the PDF
-that the signer saw.
+`seal` names the body whose seal is used, and is "" for a person's own signature. An edition is a
+paper's id with the digest of the PDF that the signer saw.
 """
 
 from contextlib import suppress

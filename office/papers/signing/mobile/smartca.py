@@ -1,8 +1,4 @@
-"""The client for VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT.
-
-It implements `services.Service`. A credential is one of the signer's keys at the service. A label
-names one document in a request.
-"""
+"""The client for VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT."""
 
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
@@ -73,7 +69,6 @@ class SmartCA:
         return str(uuid4())
 
     def send(self, request: str, credential: str, digests: Mapping[str, bytes]) -> str:
-        """Ask the signer's phone to sign the digests, and return the id to poll."""
         kind = {"file_type": "pdf", "sign_type": "hash"}
         body = {
             **self._account,

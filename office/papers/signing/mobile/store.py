@@ -1,7 +1,4 @@
-"""Reads and writes the batches of phone signing, for both the pages and the job.
-
-A batch is the papers that one signer signs through a phone in one go; an item is one of them.
-"""
+"""Reads and writes the batches of phone signing, for both the pages and the job."""
 
 from typing import Any
 
@@ -50,7 +47,6 @@ def load_error(stored: dict[str, Any] | None) -> UserError | None:
 
 
 def active_batch(connection: Connection, person: str) -> int | None:
-    """Return the id of the person's batch that has not ended, if there is one."""
     query = select(batches.c.id).filter_by(person=person).where(batches.c.phase != Phase.ENDED)
     batch_id: int | None = connection.scalar(query)
     return batch_id
@@ -71,7 +67,6 @@ def items_of(connection: Connection, batch: int) -> list[BatchItem]:
 def is_recorded(
     connection: Connection, person: str, certificate: SigningCertificate | None
 ) -> bool:
-    """Return whether a certificate is confirmed as this person's."""
     query = select(certificates.c.key).filter_by(person=person, confirmed=True)
     return certificate is not None and certificate.key in connection.scalars(query).all()
 

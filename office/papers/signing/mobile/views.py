@@ -1,8 +1,4 @@
-"""The page of a signer's accounts, and the page that waits for the phone.
-
-The accounts are at a service for signing by phone. A batch is the papers that one signer signs
-through a phone in one go; an item is one of them.
-"""
+"""The page of a signer's accounts, and the page that waits for the phone."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -37,7 +33,6 @@ RECENT = 10
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the user's linked accounts and recent batches."""
     own = {"person": request.session.person}
     newest = select(batches).filter_by(**own).order_by(batches.c.id.desc()).limit(RECENT)
     recent = fetch_all(request.db, PhoneBatch, newest)
@@ -56,7 +51,6 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Link or unlink an account."""
     if "unlink" in request.form:
         own = accounts.delete().filter_by(person=request.session.person)
         with write(request.site.office) as connection:
@@ -75,7 +69,6 @@ def save(request: PageRequest) -> Response:
 
 
 def show_batch(request: PageRequest) -> Response:
-    """Show how far one of the user's batches has come, paper by paper."""
     batch = _own_batch(request, request.db)
     items = store.items_of(request.db, batch.id)
     visible = papers(request, outgoing.c.id.in_(item.paper for item in items))

@@ -1,9 +1,7 @@
 """Checks a PDF that another program has signed against the file that it was given.
 
-A revision is one update that was appended to a PDF. A stamp is what one signature field shows. The
-holder is the person or body whose certificate must sign. Our papers come with empty signature
-fields that are reserved for the signers, the number, the date and the seal. Proofs are the
-authorities' answers that a certificate is not revoked.
+Our papers come with empty signature fields that are reserved for the signers, the number, the date
+and the seal.
 """
 
 from collections.abc import Collection, Sequence

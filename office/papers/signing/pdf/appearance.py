@@ -36,7 +36,6 @@ BASELINE = 0.3  # brings number and date in line with the label before them
 def draw_into(
     update: Any, field: Any, stamp: Stamp, certificate: Certificate, when: datetime
 ) -> None:
-    """Draw a stamp as the appearance of a signature field."""
     widget = get_single_field_annot(field)
     width, height = (float(side) / POINTS for side in annot_width_height(widget))
     if not (width and height):
@@ -94,7 +93,6 @@ class _Sheet(A4PdfWriter):
         self._write(who, (left + side * 0.17, top + side * 0.2, side * 0.66, side * 0.6), 9, "C")
 
     def entry(self, words: str, family: str) -> None:
-        """Write a paper's number or date."""
         self._write([(words, False)], (0, BASELINE, self.w, self.h), 13, "L", family)
 
     def _write(

@@ -1,7 +1,7 @@
 """Which authorities are trusted, and whether a certificate may sign.
 
 The trusted authorities are those whose certificates the operator has put into the folder
-`signing_roots_dir`. The holder is the person or body whose certificate must sign.
+`signing_roots_dir`.
 """
 
 import asyncio
@@ -115,7 +115,6 @@ def require_fit(chain: Sequence[x509.Certificate], holder: Holder, settings: Set
 
 
 def presented(certificate: x509.Certificate) -> SigningCertificate:
-    """Describe a certificate as it is recorded for its holder."""
     return SigningCertificate(
         key=certificate.public_key.sha256.hex(),
         name=name_in(certificate.subject),

@@ -1,9 +1,7 @@
 """Sets aside what signing programs rewrite on the way, although it changes nothing on any page.
 
 pyHanko compares two revisions object by object, and takes each such habit for a change. Only its
-copies in memory are altered here. A revision is one update that was appended to a PDF. Proofs are
-the authorities' answers that a certificate is not revoked, and tags tell a screen reader how a
-document is built.
+copies in memory are altered here.
 """
 
 from collections.abc import Iterator

@@ -1,8 +1,4 @@
-"""Reads the signatures of a PDF, and compares the file as it is with the file each has signed.
-
-A revision is one update that was appended to a PDF. `Since` says what has happened to the file
-since a signature.
-"""
+"""Reads the signatures of a PDF, and compares the file as it is with the file each has signed."""
 
 import asyncio
 from dataclasses import replace
@@ -117,7 +113,6 @@ def _check_field(
 def _describe(
     embedded: Any, status: Any, stamped: datetime | None, since: Since, listed: list[Any]
 ) -> Signature:
-    """Build the report's entry for a signature from pyHanko's status."""
     certificate, when = embedded.signer_cert, stamped or embedded.self_reported_timestamp
     trust = PROBLEMS.get(status.trust_problem_indic, Trust.UNKNOWN)
     is_weak = embedded.md_algorithm in DEFAULT_WEAK_HASH_ALGOS or _has_sha1_form(embedded)

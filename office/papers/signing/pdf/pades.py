@@ -1,8 +1,7 @@
 """Makes a PAdES signature in two steps, between which any key signs a few bytes.
 
-`prepare` returns those bytes, and `finish` embeds the key's signature of them. A stamp is what one
-signature field shows. A time stamp is something else: a server's proof of when it was signed.
-Proofs are the authorities' answers that a certificate is not revoked.
+`prepare` returns those bytes, and `finish` embeds the key's signature of them. A time stamp is
+something else: a server's proof of when it was signed.
 """
 
 import asyncio

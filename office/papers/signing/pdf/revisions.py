@@ -1,9 +1,4 @@
-"""Decides what the revisions after a signature have done to a PDF.
-
-A revision is one update that was appended to a PDF. A widget is the annotation that draws a form
-field on a page. The result is a `Since`, which says whether only further signatures were added or
-the content may have changed.
-"""
+"""Decides what the revisions after a signature have done to a PDF."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -226,7 +221,6 @@ def _fields(pdf: Any, *, filled: bool | None = None) -> dict[str, Any]:
 
 
 def _has_only_signatures(pdf: Any) -> bool:
-    """Return whether the form consists of signature fields alone."""
     fields = (field.get_object() for field in pdf.root["/AcroForm"]["/Fields"])
     return all(field.get("/FT") == "/Sig" for field in fields)
 

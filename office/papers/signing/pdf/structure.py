@@ -1,7 +1,4 @@
-"""Finds pages, widgets and signature values among the objects of a PDF.
-
-A widget is the annotation that draws a form field on a page.
-"""
+"""Finds pages, widgets and signature values among the objects of a PDF."""
 
 import re
 from collections.abc import Iterator

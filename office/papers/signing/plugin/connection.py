@@ -1,7 +1,6 @@
 """Declares the signing plug-in for the administrator's page of connections.
 
-The plug-in is the Government Cipher Committee's signing program on the signer's PC. Only the
-signer's browser can reach it, so the hub has no test for it.
+Only the signer's browser can reach it, so the hub has no test for it.
 """
 
 from hub.settings import Settings
@@ -11,7 +10,6 @@ NAME = "signing_plugin"
 
 
 def plugin_url(settings: Settings) -> str:
-    """Return the plug-in's address, or "" if it is switched off."""
     return settings.signing_plugin_url.strip().rstrip("/") if settings.signing_plugin else ""
 
 

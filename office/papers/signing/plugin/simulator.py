@@ -1,7 +1,4 @@
-"""A simulated plug-in for the demonstration and tests. It talks only to this machine.
-
-The plug-in is the Government Cipher Committee's signing program on the signer's PC.
-"""
+"""A simulated plug-in for the demonstration and tests. It talks only to this machine."""
 
 import json
 import logging
@@ -42,7 +39,6 @@ class SimulatedPlugin:
             yield f"{'wss' if tls else 'ws'}://127.0.0.1:{server.socket.getsockname()[1]}"
 
     def handle(self, socket: ServerConnection) -> None:
-        """Read one message from a connection, and send the answer."""
         path = socket.request.path if socket.request else ""
         socket.send(self.answer(path, str(socket.recv(TIMEOUT))))
 

@@ -2,8 +2,7 @@
 
 The plug-in has no cookies, so each transfer has a key. Only the key's digest is stored.
 
-The plug-in is the Government Cipher Committee's signing program on the signer's PC. A transfer is
-one paper that it may download, sign and upload again.
+A transfer is one paper that it may download, sign and upload again.
 """
 
 import secrets
@@ -40,7 +39,6 @@ class Transfer(Struct, frozen=True, kw_only=True):
 
 
 def create(request: PageRequest, task: SigningStep, holder: Holder) -> str:
-    """Store a new transfer and return its key."""
     key = secrets.token_urlsafe(32)
     transfer = Transfer(
         id=token_digest(key).hex(),
@@ -70,7 +68,6 @@ def create(request: PageRequest, task: SigningStep, holder: Holder) -> str:
 
 
 def find(request: PageRequest) -> Transfer:
-    """Return the transfer whose key is in the path."""
     query = select(upload.c.read).filter_by(id=token_digest(request.path["key"]).hex(), kind=KIND)
     with request.site.auth.engine.connect() as connection:
         stored = connection.scalar(query.where(upload.c.expires_at >= request.now))

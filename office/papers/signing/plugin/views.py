@@ -1,7 +1,4 @@
-"""The page that tests the plug-in on this PC. Signing pages report its failures here too.
-
-The plug-in is the Government Cipher Committee's signing program on the signer's PC.
-"""
+"""The page that tests the plug-in on this PC. Signing pages report its failures here too."""
 
 import re
 from functools import partial

@@ -1,10 +1,4 @@
-"""Signing a whole file: the page begins, the plug-in downloads and uploads, the page finishes.
-
-The plug-in is the Government Cipher Committee's signing program on the signer's PC. A transfer is
-one paper that it may download and upload, found by the key in the URL. Its step (`task`) is a
-person's signature, or issuing: adding the number, date and seal. An allotment is the number and
-date that a paper gets when it is issued.
-"""
+"""Signing a whole file: the page begins, the plug-in downloads and uploads, the page finishes."""
 
 import re
 from functools import partial
@@ -208,7 +202,6 @@ def _require_unchanged(request: PageRequest, transfer: Transfer) -> SignablePape
 
 
 def _is_done(request: PageRequest, task: SigningStep) -> bool:
-    """Return whether the register already has this step's result."""
     if task.allotment:
         query = select(outgoing.c.id).filter_by(
             id=task.paper, state=State.ISSUED, notation=task.allotment.notation, by_hand=False

@@ -1,7 +1,7 @@
 """`nghitruong token`: lets the hub's pages, and no others, have the token in this PC sign.
 
-A token is a USB signing key, and its holder is the person at this PC. Typing the PIN once gives a
-grant for several signatures, which the page names in its later requests.
+Typing the PIN once gives a grant for several signatures, which the page names in its later
+requests.
 """
 
 import secrets

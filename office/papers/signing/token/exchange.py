@@ -1,7 +1,6 @@
 """Signing a digest, which the browser carries to the token's agent or the plug-in and back.
 
-A token is a USB signing key. The agent and the plug-in are programs on the signer's PC that can use
-it. The hub answers each request with the next digest, and keeps the half-made signature until the
+The hub answers each request with the next digest, and keeps the half-made signature until the
 browser brings its value. `errand` is the queue of papers, each as its id and the digest of the PDF
 that the signer saw.
 """
