@@ -24,15 +24,18 @@ def add_demo_drafts(site: Site) -> None:
     save_appraisers(site.office, session, read, plan_of(read))
     with change(site.office, CLERK, site.now()) as tx:
         take_items(tx, session, site.at_hand(), ITEMS, today)
-        registration = {
-            "title": PROPOSAL,
-            "kind": Kind.NORMATIVE,
-            "submitter": "UBND tỉnh",
-            "committee": "Ban Văn hóa - Xã hội",
-            "registered_on": today - timedelta(days=50),
-            "registered_by": "Văn bản đề nghị số 350/UBND-TH",
-            "approved": True,
-            "decided_on": today - timedelta(days=35),
-            "decided_by": "Thông báo số 41/TB-TTHĐND",
-        }
-        operations.register(tx, registration)
+        registration = operations.Registration(
+            title=PROPOSAL,
+            kind=Kind.NORMATIVE,
+            submitter="UBND tỉnh",
+            committee="Ban Văn hóa - Xã hội",
+            registered_on=today - timedelta(days=50),
+            registered_by="Văn bản đề nghị số 350/UBND-TH",
+        )
+        operations.register(
+            tx,
+            registration,
+            approved=True,
+            decided_on=today - timedelta(days=35),
+            decided_by="Thông báo số 41/TB-TTHĐND",
+        )

@@ -3,6 +3,7 @@
 import csv
 from datetime import timedelta
 from pathlib import Path
+from typing import Any
 
 from hub.auth import accounts
 from hub.web.users import Site
@@ -21,13 +22,18 @@ def add_demo_arrivals(site: Site) -> None:
     for place, line in enumerate(csv.DictReader(lines)):
         day, at = days_ago(site, int(line.pop("ago")))
         due, person = line.pop("due"), line.pop("to")
-        values = {**line, "arrived": day, "dated": day - timedelta(days=1), "due": None}
+        values: dict[str, Any] = {
+            **line,
+            "arrived": day,
+            "dated": day - timedelta(days=1),
+            "due": None,
+        }
         with change(site.office, CLERK, at) as tx:
             if not place:
                 book.IMPORTER.add(tx, Actor(CLERK.actor), values | {"serial": LAST_ON_PAPER})
                 continue
-            result = book.enter(tx, values, CLERK.actor)
+            result = book.enter(tx, book.ReceivedPaper(**values), CLERK.actor)
             row = book.read_paper(tx.connection, result)
             if person:
-                order = {"assignee": person, "handler": names.get(person, person)}
-                assign(tx, row, order | {"due": day + timedelta(days=int(due))})
+                due_on = day + timedelta(days=int(due))
+                assign(tx, row, assignee=person, handler=names.get(person, person), due=due_on)

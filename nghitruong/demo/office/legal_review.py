@@ -10,7 +10,7 @@ from office.decisions.library.review import confirm_acts, confirm_relations
 from office.decisions.record.life.tables import links
 from office.kit.changes import change
 from office.oversight.legal_review.acts import act_id
-from office.oversight.legal_review.operations import save_finding
+from office.oversight.legal_review.operations import FindingText, save_finding
 from office.oversight.legal_review.rules import Verdict
 from office.papers.outgoing.series import issuing_units
 
@@ -36,12 +36,12 @@ def add_demo_finding(site: Site) -> None:
         proposed = links.select().with_only_columns(links.c.id).filter_by(resolution=key)
         confirm_relations(tx, tx.connection.scalars(proposed).all())
         units = issuing_units(tx.connection)
-        finding = {
-            "reviewer": next(name for name, row in units.items() if row.name == COMMITTEES[0]),
-            "verdict": Verdict.UNLAWFUL,
-            "passage": PASSAGE,
-            "grounds": "Đặt ra khoản thu bắt buộc mà không có văn bản nào giao. "
+        finding = FindingText(
+            reviewer=next(name for name, row in units.items() if row.name == COMMITTEES[0]),
+            verdict=Verdict.UNLAWFUL,
+            passage=PASSAGE,
+            grounds="Đặt ra khoản thu bắt buộc mà không có văn bản nào giao. "
             "Nghị quyết số 09/2021/NQ-HĐND dùng làm căn cứ đã bị thay thế.",
-            "request": "Dừng thu và bãi bỏ Điều 2 tại kỳ họp gần nhất.",
-        }
+            request="Dừng thu và bãi bỏ Điều 2 tại kỳ họp gần nhất.",
+        )
         save_finding(tx, act_id(key), finding)

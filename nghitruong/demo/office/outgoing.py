@@ -22,12 +22,20 @@ def add_demo_papers(site: Site) -> None:
     for paper in payload["papers"]:
         day, at = days_ago(site, paper.get("ago", 0))
         with change(site.office, CLERK, at) as tx:
-            values = {name: paper[name] for name in ("series", "title", "signer", "recipients")}
-            drafter = paper.get("drafter", "")
-            result = operations.enter(tx, values | {"drafter": drafter}, CLERK.actor)
+            values = operations.EnteredPaper(
+                series=paper["series"],
+                title=paper["title"],
+                signer=paper["signer"],
+                recipients=paper["recipients"],
+                drafter=paper.get("drafter", ""),
+            )
+            result = operations.enter(tx, values, CLERK.actor)
             if "ago" in paper:
                 operations.issue(
-                    tx, result, next_number(tx.connection, paper["series"], day, drafter), None
+                    tx,
+                    result,
+                    next_number(tx.connection, paper["series"], day, values["drafter"]),
+                    None,
                 )
                 _follow(tx, result, paper, day)
 

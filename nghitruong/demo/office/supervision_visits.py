@@ -71,9 +71,16 @@ def _note(
         )
         notes.save(tx, row, sent, photos[drawing[0]] if drawing else {})
     for one, waiting in zip(row.going, payload.get("holding", [0] * len(row.going)), strict=False):
-        said = {"name": one["name"], "waiting": waiting, "finished": not waiting}
-        said["seen_at"] = min(tx.now, morning + HOUR)
-        note_device(tx.connection, row.id, one["person"], "0", **said)
+        note_device(
+            tx.connection,
+            row.id,
+            one["person"],
+            "0",
+            name=one["name"],
+            waiting=waiting,
+            finished=not waiting,
+            seen_at=min(tx.now, morning + HOUR),
+        )
 
 
 def _move_on(tx: Change, row: store.Visit, payload: dict[str, Any]) -> None:

@@ -8,6 +8,7 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
+from office.kit.database.rows import Values
 from office.oversight.supervision.rules import COUNCIL
 from office.oversight.supervision.store import bodies_of
 from office.oversight.supervision.tables import supervisions
@@ -35,17 +36,16 @@ def add_demo_programme(site: Site) -> None:
             load_programmes(tx.connection, today.year)[COUNCIL],
             date(today.year - 1, 12, 10),
         )
-        usual = {"kind": COUNCIL, "reason": NEED}
         own = select(supervisions).filter_by(kind=COUNCIL).order_by(supervisions.c.id)
         for row in tx.connection.execute(own).mappings().all():
-            line = {name: row[name] for name in ("title", "scope", "first_day", "last_day")}
+            line: Values = {name: row[name] for name in ("title", "scope", "first_day", "last_day")}
             line["bodies"] = "\n".join(body.body for body in bodies_of(tx.connection, row["id"]))
             line |= {"proposer": "Thường trực HĐND", "received_on": adopted_on - timedelta(days=35)}
             line |= {"state": State.ACCEPTED, "round": 0, "supervision": row["id"]}
-            operations.propose(tx, programme, **usual, **line)
+            operations.propose(tx, programme, kind=COUNCIL, reason=NEED, **line)
         operations.set_decision(tx, programme, 0, notation="112/NQ-HĐND", day=adopted_on)
-        days = {"first_day": today, "last_day": today + timedelta(days=90)}
         for title, proposer, body, number in PROPOSED:
             state = State.ACCEPTED if number else State.PROPOSED
             line = {"title": title, "proposer": proposer, "bodies": body, "round": number}
-            operations.propose(tx, programme, **usual, **days, **line, state=state)
+            line |= {"first_day": today, "last_day": today + timedelta(days=90)}
+            operations.propose(tx, programme, kind=COUNCIL, reason=NEED, **line, state=state)

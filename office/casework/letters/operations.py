@@ -83,9 +83,16 @@ def correct(tx: Change, id: int) -> int:
     newer = texts.last_editions(connection, [subject]).get(subject)
     if newer and newer.state not in VOID:
         raise UserError("outgoing.moved_on")
-    copied = {name: getattr(issued, name) for name in ("link", "series", "title", "signer")}
-    changed = {"subject": subject, "recipients": list(issued.recipients), "note": _note()}
-    paper = outgoing.enter(tx, copied | changed, tx.by.actor)
+    entry = outgoing.EnteredPaper(
+        subject=subject,
+        link=issued.link,
+        series=issued.series,
+        title=issued.title,
+        signer=issued.signer,
+        recipients=list(issued.recipients),
+        note=_note(),
+    )
+    paper = outgoing.enter(tx, entry, tx.by.actor)
     signed = {"capacity": old.capacity, "signer": old.signer}
     step = NewStep(
         act=Act.CORRECT, day=localtime(tx.now).date(), notation=issued.notation, **signed
@@ -150,7 +157,7 @@ def _resumed_limit(connection: Connection, letter: Letter, day: date) -> Values:
 
 def _enter_paper(tx: Change, letter: Letter, step: NewStep) -> int:
     """Enter a step's paper in the outgoing register, which never gets the writer's name."""
-    paper = {
+    paper: outgoing.EnteredPaper = {
         "subject": f"letter:{letter.id}",
         "link": f"{store.PATH}/{letter.id}",
         "series": own_series(SERIES[step.act]),

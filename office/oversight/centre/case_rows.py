@@ -23,14 +23,14 @@ from office.sessions.documents.dossiers.paths import item_path
 from office.sessions.documents.tables import documents
 
 LONGEST_TITLE = 200
-# The columns of `FeedbackLine` and `DocumentLine` beyond those of every `CaseLine`.
+# The columns of `FeedbackRow` and `DocumentRow` beyond those of every `CaseRow`.
 MORE: dict[Work, tuple[ColumnElement[Any], ...]] = {
     Work.FEEDBACK: tuple(cases.c["kind", "last_step", "moved_on", "public", "place"]),
     Work.DOCUMENTS: (documents.c.session, documents.c.item),
 }
 
 
-class CaseLine(Record, frozen=True):
+class CaseRow(Record, frozen=True):
     work: str
     id: int
     code: str
@@ -53,7 +53,7 @@ class CaseLine(Record, frozen=True):
     step: str
 
 
-class FeedbackLine(CaseLine, frozen=True):
+class FeedbackRow(CaseRow, frozen=True):
     kind: str
     last_step: str
     moved_on: date
@@ -61,19 +61,19 @@ class FeedbackLine(CaseLine, frozen=True):
     place: str
 
 
-class TaskLine(CaseLine, frozen=True):
+class TaskRow(CaseRow, frozen=True):
     restricted: bool  # not everybody in the office may read its source
 
 
-class DocumentLine(CaseLine, frozen=True):
+class DocumentRow(CaseRow, frozen=True):
     session: int
     item: str
 
 
-LINES: dict[Work, type[CaseLine]] = {
-    Work.FEEDBACK: FeedbackLine,
-    Work.TASKS: TaskLine,
-    Work.DOCUMENTS: DocumentLine,
+ROW_TYPES: dict[Work, type[CaseRow]] = {
+    Work.FEEDBACK: FeedbackRow,
+    Work.TASKS: TaskRow,
+    Work.DOCUMENTS: DocumentRow,
 }
 
 
@@ -92,35 +92,35 @@ def reads_titles(actor: Actor, work: Work) -> bool:
     return work is not Work.INCOMING or may(actor, OVERSEE, None)
 
 
-def summarize_publicly(language: str, work: Work, line: CaseLine) -> WorkSummary:
+def summarize_publicly(language: str, work: Work, row: CaseRow) -> WorkSummary:
     """Summarize a case for readers outside the office: on the wall and in a report.
 
     Unpublished feedback is named by its kind and place, and a letter only as a letter.
     """
-    summary = summarize_work(language, work, line, titled=False)
-    if isinstance(line, FeedbackLine) and not (line.public and line.title):
-        kind = text(language, f"feedback.kind_{line.kind}")
-        return summary._replace(title=", ".join(filter(None, (kind, line.place))))
+    summary = summarize_work(language, work, row, titled=False)
+    if isinstance(row, FeedbackRow) and not (row.public and row.title):
+        kind = text(language, f"feedback.kind_{row.kind}")
+        return summary._replace(title=", ".join(filter(None, (kind, row.place))))
     if work is Work.LETTERS:
         return summary._replace(title=text(language, "centre.work_letters"))
     return summary
 
 
-def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -> WorkSummary:
+def summarize_work(language: str, work: Work, row: CaseRow, *, titled: bool) -> WorkSummary:
     """Summarize a case for a list.
 
     Unless `titled`, an incoming paper has no title or link, and a restricted task no title.
     """
-    code, title, state, id = line.code, line.title, line.state, line.id
+    code, title, state, id = row.code, row.title, row.state, row.id
     title = title if len(title) <= LONGEST_TITLE else f"{title[:LONGEST_TITLE]}…"
     match work:
         case Work.FEEDBACK:
-            assert isinstance(line, FeedbackLine)  # see `LINES`
-            news = text(language, f"feedback.step_{line.last_step}")
-            title = title or text(language, f"feedback.kind_{line.kind}")
+            assert isinstance(row, FeedbackRow)  # see `ROW_TYPES`
+            news = text(language, f"feedback.step_{row.last_step}")
+            title = title or text(language, f"feedback.kind_{row.kind}")
             path = f"{feedback.PATH}/{id}"
             return WorkSummary(
-                format_code(code), title, f"{news}, {format_value(line.moved_on)}", path
+                format_code(code), title, f"{news}, {format_value(row.moved_on)}", path
             )
         case Work.PETITIONS:
             news, path = f"petitions.state_{state}", f"{petitions.PATH}/{id}"
@@ -128,16 +128,16 @@ def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -
             title = text(language, f"letters.kind_{title}")
             news, path = f"letters.state_{state}", f"{letters.PATH}/{id}"
         case Work.TASKS:
-            assert isinstance(line, TaskLine)  # see `LINES`
-            is_shown = title and (titled or not line.restricted)
+            assert isinstance(row, TaskRow)  # see `ROW_TYPES`
+            is_shown = title and (titled or not row.restricted)
             title = title if is_shown else text(language, "centre.private_task")
-            state = HANDED_IN if line.stopped_on else state
+            state = HANDED_IN if row.stopped_on else state
             news, path = f"tasks.status_{state}", f"{tasks.PATH}/{id}"
         case Work.INCOMING:
             title = title if titled else text(language, "centre.withheld")
             news, path = f"incoming.state_{state}", f"{IN}/{id}" if titled else ""
         case _:
-            assert isinstance(line, DocumentLine)  # see `LINES`
+            assert isinstance(row, DocumentRow)  # see `ROW_TYPES`
             title = text(language, f"documents.kind_{title}")
-            news, path = f"centre.state_{state}", item_path(line.session, line.item)
+            news, path = f"centre.state_{state}", item_path(row.session, row.item)
     return WorkSummary(code, title, text(language, news), path)

@@ -24,7 +24,7 @@ class ReceivedTotals(Record, frozen=True):
     overdue: int | None
 
 
-class CommuneLine(NamedTuple):
+class CommuneRow(NamedTuple):
     name: str
     day: date | None
     counts: dict[str, int]
@@ -32,19 +32,19 @@ class CommuneLine(NamedTuple):
 
 
 class SharedTotals(NamedTuple):
-    lines: list[CommuneLine]
+    lines: list[CommuneRow]
     columns: dict[str, list[int]]
     year: int
 
 
-def line_of(name: str, received: ReceivedTotals | None, year: int) -> CommuneLine:
-    """Return a commune's line. Of another year's totals only the overdue work still counts."""
+def row_of(name: str, received: ReceivedTotals | None, year: int) -> CommuneRow:
+    """Return a commune's row. Of another year's totals only the overdue work still counts."""
     shared = {total: getattr(received, total) for total in TOTALS} if received else {}
     shared = {total: count for total, count in shared.items() if count is not None}
     day = received.day if received and shared else None
     outdated = shared.keys() - {"overdue"} if day and day.year != year else set()
     counts = {total: count for total, count in shared.items() if total not in outdated}
-    return CommuneLine(capfirst(territory_of(name)), day, counts, outdated)
+    return CommuneRow(capfirst(territory_of(name)), day, counts, outdated)
 
 
 def has_communes(request: PageRequest) -> bool:
@@ -56,10 +56,10 @@ def has_communes(request: PageRequest) -> bool:
 def shared_totals(request: PageRequest) -> SharedTotals:
     year = request.today.year
     shared = {each.code: each for each in fetch_all(request.db, ReceivedTotals, select(totals))}
-    lines = [
-        line_of(commune.name, shared.get(commune.code), year) for commune in communes_of(request.db)
+    rows = [
+        row_of(commune.name, shared.get(commune.code), year) for commune in communes_of(request.db)
     ]
     columns = {
-        total: [line.counts[total] for line in lines if total in line.counts] for total in TOTALS
+        total: [row.counts[total] for row in rows if total in row.counts] for total in TOTALS
     }
-    return SharedTotals(lines, columns, year)
+    return SharedTotals(rows, columns, year)

@@ -9,7 +9,7 @@ from sqlalchemy import Connection, func
 
 from hub.catalogue import text
 from office.kit.formats import format_number
-from office.oversight.centre.case_rows import CaseLine, summarize_publicly
+from office.oversight.centre.case_rows import CaseRow, summarize_publicly
 from office.oversight.centre.figures import Figures
 from office.oversight.centre.links import list_link
 from office.oversight.centre.rows import oldest
@@ -44,7 +44,7 @@ class Decision(NamedTuple):
     step: str
     cases: int
     late: int  # days, of the oldest
-    first: list[CaseLine]  # the only case, if the wall may name it
+    first: list[CaseRow]  # the only case, if the wall may name it
 
     @property
     def path(self) -> str:

@@ -137,7 +137,7 @@ def page(request: PageRequest) -> Response:
 
 
 def _overview(request: PageRequest) -> Response:
-    choice = PageScope(request.db, request)
+    choice = PageScope(request)
     overview = count_overview(choice.figures)
     values: dict[str, object] = {
         "scopes": choice.scopes(),
@@ -166,7 +166,7 @@ def _table(request: PageRequest) -> Response:
     """Show a period's figures. `?with=` chooses the period to compare, and `?show=` a section."""
     period = parse_period(request.query.get("period", ""), request.today)
     against, show = request.query.get("with", ""), request.query.get("show", "")
-    choice = PageScope(request.db, request)
+    choice = PageScope(request)
     sheet = PeriodTable(choice, period, against)
     values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
     # These read many cases, so they are counted only on request.

@@ -14,7 +14,7 @@ from office.kit.download import download, make_file
 from office.kit.formats import format_number
 from office.kit.rendering import paper_mark
 from office.kit.rights import actor_of
-from office.oversight.centre.case_rows import CaseLine, reads_titles, summarize_work
+from office.oversight.centre.case_rows import CaseRow, reads_titles, summarize_work
 from office.oversight.centre.desk import COLUMNS, PeriodTable
 from office.oversight.centre.filters import PageScope
 from office.oversight.centre.lists import about, title_of
@@ -34,12 +34,12 @@ Rows = list[list[Any]]
 
 def export_list(request: PageRequest) -> Response:
     kind, language = _kind(request), request.user.language
-    chosen = Selection(PageScope(request.db, request), request.query)
+    chosen = Selection(PageScope(request), request.query)
     if chosen.count() > MOST:
         raise UserError("centre.too_many", limit=format_number(language, MOST))
     result, note = chosen.rows(0, MOST), _note(request, chosen.choice, *about(chosen))
     titled = reads_titles(actor_of(request), Work.INCOMING)
-    rows = [_line(chosen, row, titled=titled, worded=kind == "xlsx") for row in result]
+    rows = [_cells(chosen, row, titled=titled, worded=kind == "xlsx") for row in result]
     if kind == "csv":
         created = make_file(_csv, [list(HEADS), *rows])
     else:
@@ -55,7 +55,7 @@ def export_table(request: PageRequest) -> Response:
     """Send a period's figures by kind of work. An XLSX file also has them by body."""
     kind, t = _kind(request), partial(text, request.user.language)
     period = parse_period(request.query.get("period", ""), request.today)
-    sheet = PeriodTable(PageScope(request.db, request), period)
+    sheet = PeriodTable(PageScope(request), period)
     bodies = {
         entry: sheet.figures.by_body(entry, period) for entry in sheet.totals if kind == "xlsx"
     }
@@ -93,18 +93,18 @@ def _figures(counts: Mapping[Any, Count], named: Any) -> Iterator[list[Any]]:
     return ([named(key), *count, count.percent] for key, count in counts.items())
 
 
-def _line(chosen: Selection, line: CaseLine, *, titled: bool, worded: bool) -> list[Any]:
+def _cells(chosen: Selection, case: CaseRow, *, titled: bool, worded: bool) -> list[Any]:
     """Return the cells of a case under `HEADS`. With `worded`, its category is translated."""
-    choice, done, category = chosen.choice, not line.open, line.category
-    title = summarize_work(choice.language, Work(line.work), line, titled=titled).title
-    place = choice.places[line.commune].title if line.commune else ""
-    days = line.received_on, line.due, line.stopped_on, line.done_on if done else None
-    flags = (int(bool(entry)) for entry in (line.open, done and line.proven, line.extended))
+    choice, done, category = chosen.choice, not case.open, case.category
+    title = summarize_work(choice.language, Work(case.work), case, titled=titled).title
+    place = choice.places[case.commune].title if case.commune else ""
+    days = case.received_on, case.due, case.stopped_on, case.done_on if done else None
+    flags = (int(bool(entry)) for entry in (case.open, done and case.proven, case.extended))
     category = (
         text(choice.language, f"centre.klass_{category}") if category and worded else category
     )
-    ends = line.rating, category, line.days_late, choice.today, line.owed_by, line.days_overdue
-    return [line.code, title, place, line.body, *days, *flags, *ends]
+    ends = case.rating, category, case.days_late, choice.today, case.owed_by, case.days_overdue
+    return [case.code, title, place, case.body, *days, *flags, *ends]
 
 
 def _csv(rows: Rows) -> bytes:

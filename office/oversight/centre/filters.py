@@ -1,6 +1,6 @@
 """Reads the scope that a page is asked for, and lists the scopes and periods that it offers."""
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -19,15 +19,15 @@ Options = dict[str, list[tuple[str, str]]]  # values with their labels, under ea
 class PageScope:
     """The requested commune or body with its figures. It loads the communes once for a page."""
 
-    def __init__(self, connection: Connection, request: PageRequest) -> None:
+    def __init__(self, request: PageRequest) -> None:
         self.language, self.today, self.now = request.user.language, request.today, request.now
         self.scope, self.places = (
             parse_scope(request.query.get("scope", "")),
-            gazetteer(connection).by_id,
+            gazetteer(request.db).by_id,
         )
         if self.scope.commune and self.scope.commune not in self.places:
             raise UserError("centre.no_scope")
-        self.figures = Figures(connection, self.today, self.scope)
+        self.figures = Figures(request.db, self.today, self.scope)
 
     @property
     def as_of(self) -> str:

@@ -32,7 +32,7 @@ def page(request: PageRequest) -> Response:
     """Show one page of the list that the URL selects, or a longer one for `?print`."""
     printing = "print" in request.query
     most = PRINTED if printing else A_PAGE
-    chosen = Selection(PageScope(request.db, request), request.query)
+    chosen = Selection(PageScope(request), request.query)
     count = chosen.count()
     paginator = Paginator(request, count, most)
     rows = chosen.rows(paginator.offset, most)

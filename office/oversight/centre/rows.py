@@ -1,4 +1,4 @@
-"""Loads the lines of a list of cases."""
+"""Loads the rows of a list of cases."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, case, func, literal, select
 from db.engine import chunked
 from office.casework.tasks.source_readers import is_restricted
 from office.kit.database.records import fetch_all
-from office.oversight.centre.case_rows import LINES, MORE, CaseLine
+from office.oversight.centre.case_rows import MORE, ROW_TYPES, CaseRow
 from office.oversight.centre.figures import Figures, category_conditions
 from office.oversight.centre.periods import Period
 from office.oversight.centre.rules import CLASSES, Category, Work
@@ -31,19 +31,19 @@ def days_overdue(shape: Shape, today: date) -> ColumnElement[int]:
 
 def rows_of(
     figures: Figures, work: Work, wanted: Sequence[int], held: Period | None = None
-) -> list[CaseLine]:
+) -> list[CaseRow]:
     """Return the cases with these ids in order, each with its body at the end of `held`."""
     shape, connection = shape_of(work, figures.today), figures.connection
-    result = dict[int, CaseLine]()
+    result = dict[int, CaseRow]()
     named = figures.body(work, held).label("body"), literal(work.value).label("work")
-    lines = select(*_columns(work, figures.today), *named).select_from(shape.source)
+    rows = select(*_columns(work, figures.today), *named).select_from(shape.source)
     for portion in chunked(wanted):
-        some = lines.where(shape.id.in_(portion))
-        result |= {line.id: line for line in fetch_all(connection, LINES.get(work, CaseLine), some)}
+        some = rows.where(shape.id.in_(portion))
+        result |= {row.id: row for row in fetch_all(connection, ROW_TYPES.get(work, CaseRow), some)}
     return [result[id] for id in wanted if id in result]
 
 
-def oldest(figures: Figures, work: Work, which: Select[Any], most: int) -> list[CaseLine]:
+def oldest(figures: Figures, work: Work, which: Select[Any], most: int) -> list[CaseRow]:
     """Return the `most` cases of a query whose original deadlines come first."""
     shape = shape_of(work, figures.today)
     ids = which.with_only_columns(shape.id).order_by(shape.due, shape.id).limit(most)
@@ -51,7 +51,7 @@ def oldest(figures: Figures, work: Work, which: Select[Any], most: int) -> list[
 
 
 def _columns(work: Work, today: date) -> Iterator[ColumnElement[Any]]:
-    """Yield the columns of a `CaseLine`, except `body` and `work`."""
+    """Yield the columns of a `CaseRow`, except `body` and `work`."""
     shape = shape_of(work, today)
     rule = category_conditions(shape, today)
     names = (name for name in shape._fields[2:] if name not in ("shared", "body", "overdue"))

@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, func, literal, select, union_all
 
 from hub.errors import UserError
 from office.kit.formats import parse_id, to_iso_date
-from office.oversight.centre.case_rows import CaseLine
+from office.oversight.centre.case_rows import CaseRow
 from office.oversight.centre.filters import PageScope
 from office.oversight.centre.links import ALL_WORK, EVER, NONE, link
 from office.oversight.centre.periods import YEAR, Period, parse_period
@@ -94,7 +94,7 @@ class Selection:
             (self._number(self.filtered(work, func.max(late[work]))) for work in late), default=0
         )
 
-    def rows(self, first: int, most: int) -> Sequence[CaseLine]:
+    def rows(self, first: int, most: int) -> Sequence[CaseRow]:
         """Return one page of cases. The ids are found first, so only that page is worked out."""
         if not self.works:
             return []

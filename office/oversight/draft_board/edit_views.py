@@ -87,9 +87,10 @@ def edit(request: PageRequest) -> Response:
         typed = dict(form.data)
         typed["submitter"] = Bodies(tx.connection, request.today).name_of(typed["submitter"])
         number, item = PartKey.parse(typed.pop("place"))
+        registration = operations.Registration(**typed)
         if id:
-            operations.correct(tx, get_draft(tx.connection, id), typed)
-        draft = get_draft(tx.connection, id or operations.register(tx, typed))
+            operations.correct(tx, get_draft(tx.connection, id), registration)
+        draft = get_draft(tx.connection, id or operations.register(tx, registration))
         session = number or None
         if (session, item) != (draft.row.session, draft.row.item):
             operations.move(tx, draft, session, item, say("draft_board.why_moved"))

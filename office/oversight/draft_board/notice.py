@@ -89,7 +89,7 @@ def load_notice(request: PageRequest, key: str) -> Paper | None:
             "draft_board.notice_intro", session=name, day=f"{opening:%d/%m/%Y}" if opening else "…"
         ),
         say("draft_board.notice_heads"),
-        *(f"{number}{CELLS}{_line(draft)}" for number, draft in enumerate(listed, 1)),
+        *(f"{number}{CELLS}{_row(draft)}" for number, draft in enumerate(listed, 1)),
     ]
     lines = [say("draft_board.notice_basis"), *(assignments if listed else ()), *dropped]
     days = {duty.value: f"{max(due.day, request.today):%d/%m/%Y}" for duty, due in dues.items()}
@@ -133,7 +133,7 @@ def any_outdated(request: PageRequest, editions: Iterable[Edition]) -> bool:
     return any(paper and paper.locked and paper.outdated for paper in papers)
 
 
-def _line(draft: BoardDraft) -> str:
+def _row(draft: BoardDraft) -> str:
     return CELLS.join(map(_cell, (draft.name, draft.row.submitter, draft.row.committee)))
 
 
@@ -169,7 +169,7 @@ def note_issue(tx: Change, paper: OutgoingPaper) -> None:
     facts = stored_text(tx.connection, paper.subject).submitted_facts
     signed = {line.partition(CELLS)[2] for line in facts.splitlines()}
     for draft in awaiting_notice(tx.connection, session):
-        if _line(draft) in signed:
+        if _row(draft) in signed:
             operations.assign(tx, draft, paper.notation, paper.id)
     follow_soon(tx.connection)
 

@@ -4,10 +4,10 @@ Registering announces a planned draft; a normative one then needs the legal comm
 the Standing Committee's decision. Assigning names the committee that appraises it.
 """
 
-from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
+from msgspec import Struct, structs
 from sqlalchemy import Connection, select
 
 from hub.clock import localtime
@@ -38,27 +38,55 @@ from office.sessions.documents.operations import refuse_paper_item
 UNASSIGNED = {"notice": None, "assigned_by": "", "to_ask": False}
 
 
+class Registration(Struct, frozen=True, kw_only=True):
+    title: str
+    kind: str
+    submitter: str
+    committee: str = ""
+    registered_on: date | None = None
+    registered_by: str = ""
+
+
+class Decision(TypedDict, total=False):
+    approved: bool
+    decided_on: date
+    decided_by: str
+
+
+class DraftColumns(Decision, total=False):
+    proposal: int
+    title: str
+    kind: str
+    submitter: str
+    committee: str
+    registered_on: date | None
+    registered_by: str
+
+
 def list_proposals(connection: Connection) -> dict[int, str]:
     query = select(*entered.c["id", "title"]).filter_by(notation="", file_name="")
     return {row.id: row.title for row in connection.execute(query.order_by(entered.c.id))}
 
 
-def add(tx: Change, session: int | None = None, item: str = "", **values: Any) -> int:
+def add(
+    tx: Change, session: int | None = None, item: str = "", **values: Unpack[DraftColumns]
+) -> int:
     """Insert an open draft, link it to its item if it has a session, and return its id."""
     defaults = empty_text_values(drafts) | {"state": DraftState.OPEN, "owner": tx.by.actor}
-    id = int(tx.insert(drafts, **defaults | values, session=session))
+    id = int(tx.insert(drafts, **{**defaults, **values}, session=session))
     if session:
         save_link(tx.connection, f"{KEY}{id}", session, item)
     return id
 
 
-def register(tx: Change, typed: Mapping[str, Any]) -> int:
+def register(tx: Change, typed: Registration, **decision: Unpack[Decision]) -> int:
     """Register a draft from its form, and return its id.
 
     A resolution also becomes a proposal in the library, unless one has its title already.
     """
-    values = {**typed, "title": bare_title(typed["kind"], typed["title"])}
-    if typed["kind"] != Kind.REPORT:
+    values = structs.asdict(typed)
+    values["title"] = bare_title(typed.kind, typed.title)
+    if typed.kind != Kind.REPORT:
         title, values["title"] = values["title"], ""
         proposals = list_proposals(tx.connection).items()
         same = (id for id, other in proposals if normalize_text(other) == normalize_text(title))
@@ -66,26 +94,27 @@ def register(tx: Change, typed: Mapping[str, Any]) -> int:
         if tx.connection.scalar(select(drafts.c.id).filter_by(proposal=proposal)):
             raise UserError("draft_board.registered_already")
         values["proposal"] = proposal
+    values.update(decision)
     id = add(tx, **values)
     _ask_advice(tx, id)
     return id
 
 
-def correct(tx: Change, draft: BoardDraft, typed: Mapping[str, Any]) -> None:
+def correct(tx: Change, draft: BoardDraft, typed: Registration) -> None:
     """Save a draft's corrected form.
 
     Another committee needs a new assignment, whereas another drafting body takes over the open
     task.
     """
-    row, values = draft.row, {**typed, "title": bare_title(typed["kind"], typed["title"])}
+    row, values = draft.row, structs.asdict(typed) | {"title": bare_title(typed.kind, typed.title)}
     if row.proposal:
         tx.update(entered, row.proposal, title=values.pop("title"))
-    if typed["committee"] != row.committee:
+    if typed.committee != row.committee:
         withdraw_requests(tx, [draft.key(Duty.APPRAISAL)], say("draft_board.why_reassigned"))
         values |= UNASSIGNED
     request = draft.owed[Duty.FILE].request
-    if typed["submitter"] != row.submitter and request and request.is_open:
-        reassign(tx, request.task.id, body_named(tx.connection, typed["submitter"]))
+    if typed.submitter != row.submitter and request and request.is_open:
+        reassign(tx, request.task.id, body_named(tx.connection, typed.submitter))
     tx.update(drafts, row.id, **values)
     _ask_advice(tx, row.id)
 

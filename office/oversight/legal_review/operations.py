@@ -1,9 +1,8 @@
 """Records and ends a finding, and gives the issuer its task when the paper is issued."""
 
-from collections.abc import Mapping
 from datetime import date
-from typing import Any
 
+from msgspec import Struct, structs
 from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
@@ -41,16 +40,24 @@ from office.papers.outgoing.tables import OutgoingPaper
 from office.papers.paperwork.store import withdraw_paper
 
 
-def save_finding(tx: Change, act: int, typed: Mapping[str, Any], id: int = 0) -> int:
+class FindingText(Struct, frozen=True, kw_only=True):
+    reviewer: str
+    verdict: str
+    passage: str
+    grounds: str
+    request: str
+
+
+def save_finding(tx: Change, act: int, typed: FindingText, id: int = 0) -> int:
     """Add a finding, or correct the one with this `id`. An act has one in progress at most."""
     others = select(findings.c.id).filter_by(act=act).where(findings.c.id != id)
     if tx.connection.scalar(others.where(IN_PROGRESS)):
         raise UserError("legal_review.in_progress")
-    same = others.where(STANDING).filter_by(reviewer=typed["reviewer"], verdict=Verdict.LAWFUL)
-    if typed["verdict"] == Verdict.LAWFUL and tx.connection.scalar(same):
+    same = others.where(STANDING).filter_by(reviewer=typed.reviewer, verdict=Verdict.LAWFUL)
+    if typed.verdict == Verdict.LAWFUL and tx.connection.scalar(same):
         raise UserError("legal_review.recorded_already")
-    reviewer = issuing_units(tx.connection).get(typed["reviewer"])
-    values = {**typed, "unit": reviewer.id if reviewer else None}
+    reviewer = issuing_units(tx.connection).get(typed.reviewer)
+    values = {**structs.asdict(typed), "unit": reviewer.id if reviewer else None}
     if id:
         tx.update(findings, id, **values)
         return id

@@ -12,7 +12,7 @@ from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.unit_merge import UNIT_MERGED
-from office.oversight.legal_review import agenda, arrivals, operations, papers, today, views
+from office.oversight.legal_review import agenda, from_incoming, operations, papers, today, views
 from office.oversight.legal_review.acts import CHECK
 from office.oversight.legal_review.queries import FINDING, SUBMISSION, WRITE, say
 from office.oversight.legal_review.rules import PATH
@@ -57,7 +57,7 @@ SLICE = Slice(
         Page(f"{FINDING_PAGE}/close", WRITE.allowed, views.close, views.close),
         Page(f"{FINDING_PAGE}/judge", WRITE.allowed, post=views.judge),
         Page(f"{FINDING_PAGE}/agenda/{{session}}", RECORD_KEEPERS, post=views.change_agenda),
-        Page(f"{IN}/{{id}}/library", KEEP.allowed, post=arrivals.add_to_library),
+        Page(f"{IN}/{{id}}/library", KEEP.allowed, post=from_incoming.add_to_library),
     ],
     entries=[
         Entry(
@@ -76,7 +76,10 @@ SLICE = Slice(
             [
                 Section(Slot.ACT, "legal_review/parts.html", "review", views.section),
                 Section(
-                    Slot.INCOMING, "legal_review/arrivals.html", "to_library", arrivals.section
+                    Slot.INCOMING,
+                    "legal_review/from_incoming.html",
+                    "to_library",
+                    from_incoming.section,
                 ),
             ]
         ),
@@ -90,6 +93,6 @@ SLICE = Slice(
         CHANGED.implement(operations.refuse_removal),
         UNIT_MERGED.implement(operations.hand_over),
         MADE_SECRET.implement(papers.made_secret),
-        SUBJECTS_ERASED.implement(arrivals.erase_acts),
+        SUBJECTS_ERASED.implement(from_incoming.erase_acts),
     ],
 )

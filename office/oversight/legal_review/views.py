@@ -147,7 +147,7 @@ def _show_or_save(
     request: PageRequest, act: Act, build_form: Callable[[Connection], FindingForm], id: int = 0
 ) -> Response:
     def save(tx: Change, form: FindingForm) -> int:
-        return operations.save_finding(tx, act_id(act.key), form.data, id)
+        return operations.save_finding(tx, act_id(act.key), operations.FindingText(**form.data), id)
 
     refusal = None
     try:

@@ -25,7 +25,7 @@ from office.oversight.ledger.tables import FROM_HEARING, promises
 from office.oversight.proceedings.corrections import note_of
 from office.oversight.proceedings.drafts import subject_of
 from office.oversight.proceedings.tables import Duty, duties, editions
-from office.oversight.proceedings.wording import Line, promiser
+from office.oversight.proceedings.wording import Fragment, promiser
 from office.papers.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.papers.paperwork.journal_updates import JournalRecord, Step
 from office.papers.paperwork.store import Edition
@@ -151,7 +151,7 @@ def _replace_provisional_ids(tx: Change, edition: Edition, meeting: Meeting) -> 
         old_subject = subject_of(edition.session, note)
         _rename_duty(tx, old_subject, subject_of(edition.session, replace(note, id=new)))
     stored = tx.connection.execute(select(editions.c.lines).filter_by(paper=edition.id))
-    lines = msgspec.convert(stored.scalar_one(), list[Line])
+    lines = msgspec.convert(stored.scalar_one(), list[Fragment])
     for old, new in ids.items():
         lines = [
             replace(line, key=line.key.replace(old, new), note=line.note.replace(old, new))

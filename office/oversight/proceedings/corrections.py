@@ -11,7 +11,7 @@ from office.kit.database.records import fetch_all
 from office.oversight.ledger.tables import FROM_HEARING
 from office.oversight.proceedings.papers import MeetingEdition
 from office.oversight.proceedings.tables import Duty, duties, editions
-from office.oversight.proceedings.wording import Line, say
+from office.oversight.proceedings.wording import Fragment, say
 from office.papers.outgoing.operations import State, amend
 from office.papers.outgoing.tables import outgoing
 from office.text.official.document import Style
@@ -27,48 +27,51 @@ _IN_FORCE = _ISSUED.with_only_columns(func.max(outgoing.c.id)).group_by(
 CORRECTED = _ISSUED.where(outgoing.c.id.not_in(_IN_FORCE))
 
 
-def lines_of(edition: MeetingEdition) -> list[Line]:
-    """Return an edition's lines as they were submitted, its title first."""
-    return msgspec.convert(edition.lines, list[Line])
+def fragments_of(edition: MeetingEdition) -> list[Fragment]:
+    """Return an edition's fragments as they were submitted, its title first."""
+    return msgspec.convert(edition.lines, list[Fragment])
 
 
 def note_of(subject: str) -> str:
     return subject.replace(FROM_HEARING, ":").split(":", 2)[2]
 
 
-def replacement_lines(edition: MeetingEdition) -> list[Line]:
-    """Return the lines that name the edition which a paper replaces.
+def replacement_fragments(edition: MeetingEdition) -> list[Fragment]:
+    """Return the fragments that name the edition which a paper replaces.
 
-    The clerk may delete the line on an annulled edition, which perhaps nobody received.
+    The clerk may delete the fragment on an annulled edition, which perhaps nobody received.
     """
     key = f"{PREFIX}{edition.id}"
     values = {**_citation(edition), "body": edition.body}
     if edition.state == State.ANNULLED:
-        return [Line(key, say("replaces", **values))]
+        return [Fragment(key, say("replaces", **values))]
     return [
-        Line(f"{key}:heading", say("correction"), Style.PART, figures=True),
-        Line(f"{key}:corrected", say("corrects", **values), figures=True),
+        Fragment(f"{key}:heading", say("correction"), Style.PART, figures=True),
+        Fragment(f"{key}:corrected", say("corrects", **values), figures=True),
     ]
 
 
 def changed_duties(
-    connection: Connection, edition: MeetingEdition, notes: Sequence[Note], lines: Sequence[Line]
-) -> Iterator[Line]:
-    """Yield a line that quotes each conclusion or promise which differs from an edition's."""
+    connection: Connection,
+    edition: MeetingEdition,
+    notes: Sequence[Note],
+    fragments: Sequence[Fragment],
+) -> Iterator[Fragment]:
+    """Yield a fragment that quotes each conclusion or promise which differs from an edition's."""
     issued = fetch_all(connection, Duty, select(duties).filter_by(paper=edition.id))
     before = {
         note_of(duty.subject): (duty.text, duty.assignee, str(duty.due or "")) for duty in issued
     }
     after = {note.id: (note.text, note.assignee, note.due) for note in notes}
-    old = {line.note: line for line in lines_of(edition) if line.note}
-    new = {line.note: line for line in lines if line.note}
-    for note, line in (old | new).items():
+    old = {fragment.note: fragment for fragment in fragments_of(edition) if fragment.note}
+    new = {fragment.note: fragment for fragment in fragments if fragment.note}
+    for note, fragment in (old | new).items():
         was, now = _quote(old.get(note)), _quote(new.get(note))
         if before.get(note) != after.get(note) and was != now:
             change = "reworded" if was and now else "added" if now else "removed"
             words = say(f"duty_{change}", old=was, new=now)
             # The old words are erased with their own item, should that become secret.
-            yield Line(f"{PREFIX}{edition.id}:{note}", words, item=old.get(note, line).item)
+            yield Fragment(f"{PREFIX}{edition.id}:{note}", words, item=old.get(note, fragment).item)
 
 
 def remark_replacements(tx: Change, history: Sequence[MeetingEdition]) -> None:
@@ -92,6 +95,6 @@ def _citation(edition: MeetingEdition) -> dict[str, str]:
     return {"kind": kind, "number": edition.notation, "day": dated(edition.day)}
 
 
-def _quote(line: Line | None) -> str:
-    """Return a line's words without its dash, line breaks and full stop."""
-    return " ".join(line.text.removeprefix("- ").split()).rstrip(".") if line else ""
+def _quote(fragment: Fragment | None) -> str:
+    """Return a fragment's words without its dash, line breaks and full stop."""
+    return " ".join(fragment.text.removeprefix("- ").split()).rstrip(".") if fragment else ""

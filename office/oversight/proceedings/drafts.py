@@ -31,11 +31,11 @@ from office.oversight.proceedings.papers import (
     editions_of,
     latest,
 )
-from office.oversight.proceedings.review import body_of, note_fields, record_lines, requested_notes
-from office.oversight.proceedings.tables import LineEdit, duties, editions, edits
+from office.oversight.proceedings.review import body_of, note_fields, record_blocks, requested_notes
+from office.oversight.proceedings.tables import FragmentEdit, duties, editions, edits
 from office.oversight.proceedings.wording import (
     TOPICS,
-    Line,
+    Fragment,
     Writer,
     promiser,
     say,
@@ -72,8 +72,8 @@ class MeetingPaperDraft:
     host: Host
     issuer: Issuer
     held_on: date
-    originals: dict[str, Line]  # as the record words them, by key
-    edits: dict[str, LineEdit]
+    originals: dict[str, Fragment]  # as the record words them, by key
+    edits: dict[str, FragmentEdit]
     directory: Directory
     series: str
     symbol: str
@@ -101,7 +101,7 @@ class MeetingPaperDraft:
         """Whether its words differ from those of the standing edition."""
         if self.standing is None:
             return False
-        return _content(self.lines) != _content(corrections.lines_of(self.standing))
+        return _content(self.lines) != _content(corrections.fragments_of(self.standing))
 
     @property
     def record_changed(self) -> bool:
@@ -115,16 +115,16 @@ class MeetingPaperDraft:
         return self.differs
 
     @cached_property
-    def lines(self) -> list[Line]:
+    def lines(self) -> list[Fragment]:
         """Its title and then its body, with the clerk's edits."""
         return [
-            replace(line, text=self.edits[key].text) if key in self.edits else line
-            for key, line in self.originals.items()
+            replace(fragment, text=self.edits[key].text) if key in self.edits else fragment
+            for key, fragment in self.originals.items()
         ]
 
     @property
     def outdated(self) -> list[str]:
-        """The keys of changed lines whose source in the record has changed since."""
+        """The keys of changed fragments whose source in the record has changed since."""
         return [
             key
             for key, edit in self.edits.items()
@@ -132,9 +132,9 @@ class MeetingPaperDraft:
         ]
 
     @property
-    def warnings(self) -> list[Line]:
-        """The printed lines that whoever submits the paper must confirm."""
-        return [line for line in self.lines if line.warning and line.text]
+    def warnings(self) -> list[Fragment]:
+        """The printed fragments that whoever submits the paper must confirm."""
+        return [fragment for fragment in self.lines if fragment.warning and fragment.text]
 
     @property
     def shown(self) -> object:
@@ -147,7 +147,7 @@ class MeetingPaperDraft:
 
     @cached_property
     def body(self) -> list[Block]:
-        """Its body as it is printed: from the uploaded Word file, or else from its lines."""
+        """Its body as it is printed: from the uploaded Word file, or else from its fragments."""
         if self.locked:
             return self.upload.blocks if self.upload else body_of(self._written)
         body = current_body(self.upload, self.proposed) if self.upload else body_of(self._written)
@@ -155,17 +155,18 @@ class MeetingPaperDraft:
         return list(rewritten_blocks(body, screen))
 
     @property
-    def _written(self) -> list[Line]:
-        """Its lines as they were submitted if it is locked, or else as they are now."""
+    def _written(self) -> list[Fragment]:
+        """Its fragments as they were submitted if it is locked, or else as they are now."""
         if self.standing and self.locked and not self.standing.withheld:
-            return corrections.lines_of(self.standing)
+            return corrections.fragments_of(self.standing)
         return self.lines
 
     @property
-    def _record(self) -> list[Line]:
-        """Its lines without the edits that were made on the page."""
+    def _record(self) -> list[Fragment]:
+        """Its fragments without the edits that were made on the page."""
         return [
-            self.originals[line.key] if line.key in self.edits else line for line in self._written
+            self.originals[fragment.key] if fragment.key in self.edits else fragment
+            for fragment in self._written
         ]
 
     @cached_property
@@ -173,7 +174,7 @@ class MeetingPaperDraft:
         """How it differs from the record, and what was answered on that."""
         fields = note_fields(self.duties, self._record)
         comparison = Comparison(
-            record=record_lines(self._record, self.account.notes),
+            record=record_blocks(self._record, self.account.notes),
             body=self.body,
             titles=(self._record[0].text, self._written[0].text),
             recipients=(self.proposed_recipients, self.recipients),
@@ -215,7 +216,7 @@ class MeetingPaperDraft:
         # A notice of conclusions may consist of the result of a vote alone.
         voted = not self.paper.item and any(key.startswith("decision:") for key in self.originals)
         needs_conclusion = concludes and not (voted or self.correcting)
-        if needs_conclusion and not any(line.note for line in self.lines):
+        if needs_conclusion and not any(fragment.note for fragment in self.lines):
             return "proceedings.conclusion_needed"
         return ""
 
@@ -270,10 +271,12 @@ class MeetingPaperDraft:
         )
 
 
-def _content(lines: Sequence[Line]) -> list[str]:
-    """Return the texts of a paper's lines, without those that name a replaced edition."""
+def _content(fragments: Sequence[Fragment]) -> list[str]:
+    """Return the texts of a paper's fragments, without those that name a replaced edition."""
     return [
-        line.text for line in lines if line.text and not line.key.startswith(corrections.PREFIX)
+        fragment.text
+        for fragment in fragments
+        if fragment.text and not fragment.key.startswith(corrections.PREFIX)
     ]
 
 
@@ -314,33 +317,37 @@ def load_draft(
     standing = latest(history, *STANDING)
     correcting = bool(correct and standing and standing.state == State.ISSUED)
     submissions = cite_submissions(connection, paper) if paper.item else ""
-    lines = writer.lines(paper, about, submissions)
+    fragments = writer.lines(paper, about, submissions)
     subject = paper.subject
     if standing:
         subject = paper.subject_after(standing.id) if correcting else standing.subject
     stored = stored_text(connection, subject)
     upload, answers = decode_body(stored.upload), decode_answers(stored.answers)
-    fields = note_fields(_duties(paper, account), lines)
+    fields = note_fields(_duties(paper, account), fragments)
     if requests := answers.pending(fields):
         account = replace(account, notes=requested_notes(account.notes, requests, directory))
-        lines = writer_of(account).lines(paper, about, submissions)
+        fragments = writer_of(account).lines(paper, about, submissions)
     notes = _duties(paper, account)
     replaced = standing if correcting else latest(history, State.ANNULLED)
     if replaced:
-        added = corrections.replacement_lines(replaced)
+        added = corrections.replacement_fragments(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
-            added += corrections.changed_duties(connection, replaced, notes, lines)
-        lines[-1:-1] = added  # before the closing sentence
+            added += corrections.changed_duties(connection, replaced, notes, fragments)
+        fragments[-1:-1] = added  # before the closing sentence
         if upload and upload.origin is None and (correcting or not standing):
             old = get_edition(connection, replaced.id)
             upload.blocks[-1:-1] = replacement_note(old, upload.blocks)
     words = "\n".join(note.text for note in notes)
     listed = filter(None, (*host.invited, *(note.assignee for note in notes), issuer.name))
     line_edits = fetch_all(
-        connection, LineEdit, select(edits).filter_by(session=paper.session, name=paper.name)
+        connection, FragmentEdit, select(edits).filter_by(session=paper.session, name=paper.name)
     )
     changed = {edit.key: edit for edit in line_edits}
-    originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
+    originals = {
+        fragment.key: fragment
+        for fragment in fragments
+        if fragment.text or fragment.hint or fragment.key in changed
+    }
     return MeetingPaperDraft(
         paper=paper,
         account=account,
@@ -375,23 +382,27 @@ def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
 
 
 def save_line(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None) -> None:
-    """Store a clerk's words for a line, or with None restore the record's words."""
+    """Store a clerk's words for a fragment, or with None restore the record's words."""
     paper = draft.paper
-    line = or_404(draft.originals.get(key))
+    fragment = or_404(draft.originals.get(key))
     if draft.locked:
         raise UserError("proceedings.locked")
-    if line.figures or line.note:
+    if fragment.figures or fragment.note:
         raise UserError("proceedings.from_record")
-    words = line.text if words is None else "\n".join(words.strip().splitlines())
+    words = fragment.text if words is None else "\n".join(words.strip().splitlines())
     limit = MAX_TITLE if key == "title" else MAX_TEXT
-    if len(words) > max(limit, len(line.text)):
+    if len(words) > max(limit, len(fragment.text)):
         raise UserError("parts.too_long", count=len(words), limit=limit)
     if key == "title" and not words:
         raise UserError("title_needed")
     line_id = {"session": paper.session, "name": paper.name, "key": key}
     tx.connection.execute(edits.delete().filter_by(**line_id))
-    if words != line.text:
-        values = {"item": line.item or paper.item, "original": line.text, "author": tx.by.actor}
+    if words != fragment.text:
+        values = {
+            "item": fragment.item or paper.item,
+            "original": fragment.text,
+            "author": tx.by.actor,
+        }
         tx.connection.execute(edits.insert().values(**line_id, **values, text=words))
 
 
@@ -400,12 +411,12 @@ def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")
-    lines = draft.lines
+    fragments = draft.lines
     if draft.upload:
         store_text(tx.connection, draft.subject, upload=encode_body(draft.body, draft.proposed))
         # The file may mention any of these items, so it is withheld if one becomes secret.
         items = [paper.item] if paper.item else draft.account.items
-        lines = [*lines, *(Line(f"word:{item}", "", item=item) for item in items)]
+        fragments = [*fragments, *(Fragment(f"word:{item}", "", item=item) for item in items)]
     id = submit_typeset(
         tx,
         files,
@@ -421,7 +432,7 @@ def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
         item=paper.item,
         body=draft.host.bodies[0].name,
         held_on=draft.held_on,
-        lines=msgspec.to_builtins(lines),
+        lines=msgspec.to_builtins(fragments),
     )
     tx.connection.execute(edition)
     for note in draft.duties:

@@ -16,7 +16,7 @@ from office.kit.changes import Change
 from office.oversight.proceedings.corrections import PREFIX
 from office.oversight.proceedings.drafts import MeetingPaperDraft, save_line
 from office.oversight.proceedings.review import paragraphs_of, require_consistent_terms
-from office.oversight.proceedings.wording import Line
+from office.oversight.proceedings.wording import Fragment
 from office.papers.paperwork.answers import NEW_TASK, Answers, FieldKey
 from office.papers.paperwork.review import Review
 from office.papers.paperwork.store import store_text
@@ -40,7 +40,7 @@ class MeetingWordTarget(WordTarget):
         return self.draft.official({}, self.draft.recipients, self._now)
 
     def questioned(self, taken: ChosenChanges) -> Iterator[str]:
-        """Yield the recorded and written lines that would need an answer after these changes."""
+        """Yield the recorded and written words that would need an answer after these changes."""
         changed = dataclasses.replace(self.draft, upload=ReturnedBody(taken.blocks, []))
         for difference in changed.review.questions:
             yield from filter(None, (difference.recorded, difference.written))
@@ -87,13 +87,13 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
 
 
 def _restore_lines(tx: Change, draft: MeetingPaperDraft, ids: Collection[str]) -> None:
-    """Put the record's paragraphs back into the lines that were edited on the page."""
+    """Put the record's paragraphs back into the fragments that were edited on the page."""
     differences = [
         found for found in draft.review.differences if found.id in ids and found.part == "body"
     ]
-    for line in (line for line in draft.lines[1:] if line.key in draft.edits):
-        paragraphs = [plain_text(block) for block in paragraphs_of(line)]
-        original = [plain_text(block) for block in paragraphs_of(draft.originals[line.key])]
+    for fragment in (fragment for fragment in draft.lines[1:] if fragment.key in draft.edits):
+        paragraphs = [plain_text(block) for block in paragraphs_of(fragment)]
+        original = [plain_text(block) for block in paragraphs_of(draft.originals[fragment.key])]
         restored = paragraphs
         for difference in differences:
             recorded, written = difference.recorded.splitlines(), difference.written.splitlines()
@@ -103,31 +103,33 @@ def _restore_lines(tx: Change, draft: MeetingPaperDraft, ids: Collection[str]) -
             at = places[0] if places else 0
             restored = [*others[:at], *from_record, *others[at:]]
         if restored != paragraphs:
-            save_line(tx, draft, line.key, None if restored == original else "\n".join(restored))
+            save_line(
+                tx, draft, fragment.key, None if restored == original else "\n".join(restored)
+            )
 
 
-def _with_places(answers: Answers, review: Review, lines: Sequence[Line]) -> Answers:
+def _with_places(answers: Answers, review: Review, fragments: Sequence[Fragment]) -> Answers:
     """Return the answers, with each newly requested task marked with its part and agenda item."""
     requests = dict(answers.requests)
     for difference in review.questions:
         if (key := f"{NEW_TASK}{difference.id}:text") in requests:
             above = review.comparison.body[: difference.start]
-            requests[key] = replace(requests[key], place=_place_below(above, lines))
+            requests[key] = replace(requests[key], place=_place_below(above, fragments))
     return replace(answers, requests=requests)
 
 
-def _place_below(above: Sequence[Block], lines: Sequence[Line]) -> str:
-    """Return the part and agenda item, as `kind:item`, of a line that follows these blocks.
+def _place_below(above: Sequence[Block], fragments: Sequence[Fragment]) -> str:
+    """Return the part and agenda item, as `kind:item`, of a fragment that follows these blocks.
 
-    They are those of the last line of the record that the blocks still have, in order.
+    They are those of the last fragment of the record that the blocks still have, in order.
     """
     kind, item, start = NoteKind.CONCLUSION, "", 0
     written = [plain_text(block) for block in above]
-    for line in (line for line in lines[1:] if not line.key.startswith(PREFIX)):
-        first = next(map(plain_text, paragraphs_of(line)), None)
+    for fragment in (fragment for fragment in fragments[1:] if not fragment.key.startswith(PREFIX)):
+        first = next(map(plain_text, paragraphs_of(fragment)), None)
         if first is None or first not in written[start:]:
             continue
-        start, item = written.index(first, start) + 1, line.item
-        if line.key.startswith("part_"):
-            kind = NoteKind.PROMISE if line.key == "part_promise" else NoteKind.CONCLUSION
+        start, item = written.index(first, start) + 1, fragment.item
+        if fragment.key.startswith("part_"):
+            kind = NoteKind.PROMISE if fragment.key == "part_promise" else NoteKind.CONCLUSION
     return f"{kind}:{item}"

@@ -12,7 +12,7 @@ from hub.meeting.state.host_state import Note, NoteKind
 from office.casework.petitions.directory import Directory
 from office.kit.formats import format_days_off
 from office.oversight.proceedings.corrections import PREFIX
-from office.oversight.proceedings.wording import Line, printed_lines
+from office.oversight.proceedings.wording import Fragment, printed_fragments
 from office.papers.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.papers.paperwork.drafts import RecordField
 from office.papers.paperwork.facts import RecordLine, Rule
@@ -21,39 +21,47 @@ from office.text.official.document import Block, Paragraph
 from office.text.official.marks import plain_text
 
 
-def paragraphs_of(line: Line) -> list[Paragraph]:
-    """Split a line into its paragraphs, without the empty ones."""
-    return [Paragraph(words, line.style) for words in line.text.splitlines() if words.strip()]
-
-
-def body_of(lines: Sequence[Line]) -> list[Block]:
-    """Return the printed paragraphs of a paper's lines, which begin with its title."""
-    return [block for line in printed_lines(lines[1:]) for block in paragraphs_of(line)]
-
-
-def record_lines(lines: Sequence[Line], notes: Iterable[Note]) -> list[RecordLine]:
-    """Return a paper's printed paragraphs, each with the rule for how far it may be changed."""
-    remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
-
-    def rule_of(line: Line) -> Rule:
-        """Return how far a line may be changed: counts not at all, plain text freely."""
-        if line.figures:
-            return Rule.COUNT
-        if line.note:
-            return Rule.RECORD if line.note in remarks else Rule.TASK
-        quotes_a_change = line.key.startswith(PREFIX) and line.key.count(":") > 1
-        return Rule.RECORD if quotes_a_change else Rule.TEXT
-
+def paragraphs_of(fragment: Fragment) -> list[Paragraph]:
+    """Split a fragment into its paragraphs, without the empty ones."""
     return [
-        RecordLine(block, rule_of(line))
-        for line in printed_lines(lines[1:])
-        for block in paragraphs_of(line)
+        Paragraph(words, fragment.style) for words in fragment.text.splitlines() if words.strip()
     ]
 
 
-def note_fields(notes: Iterable[Note], lines: Iterable[Line]) -> list[RecordField]:
+def body_of(fragments: Sequence[Fragment]) -> list[Block]:
+    """Return the printed paragraphs of a paper's fragments, which begin with its title."""
+    return [
+        block for fragment in printed_fragments(fragments[1:]) for block in paragraphs_of(fragment)
+    ]
+
+
+def record_blocks(fragments: Sequence[Fragment], notes: Iterable[Note]) -> list[RecordLine]:
+    """Return a paper's printed paragraphs, each with the rule for how far it may be changed."""
+    remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
+
+    def rule_of(fragment: Fragment) -> Rule:
+        """Return how far a fragment may be changed: counts not at all, plain text freely."""
+        if fragment.figures:
+            return Rule.COUNT
+        if fragment.note:
+            return Rule.RECORD if fragment.note in remarks else Rule.TASK
+        quotes_a_change = fragment.key.startswith(PREFIX) and fragment.key.count(":") > 1
+        return Rule.RECORD if quotes_a_change else Rule.TEXT
+
+    return [
+        RecordLine(block, rule_of(fragment))
+        for fragment in printed_fragments(fragments[1:])
+        for block in paragraphs_of(fragment)
+    ]
+
+
+def note_fields(notes: Iterable[Note], fragments: Iterable[Fragment]) -> list[RecordField]:
     """Return the words, body and deadline of each note. A key is `<note>:<name>`."""
-    printed = {line.note: [*map(plain_text, paragraphs_of(line))] for line in lines if line.note}
+    printed = {
+        fragment.note: [*map(plain_text, paragraphs_of(fragment))]
+        for fragment in fragments
+        if fragment.note
+    }
     return [field for note in notes for field in _fields_of(note, printed.get(note.id, []))]
 
 

@@ -17,7 +17,7 @@ from office.kit.database.live import read_live
 from office.kit.database.records import Record, fetch_all
 from office.oversight.proceedings.amending import NOTES
 from office.oversight.proceedings.appraisals import target_of
-from office.oversight.proceedings.corrections import lines_of
+from office.oversight.proceedings.corrections import fragments_of
 from office.oversight.proceedings.drafts import load_draft
 from office.oversight.proceedings.papers import MeetingEdition, find_edition
 from office.oversight.proceedings.results import are_related
@@ -71,7 +71,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         return
     language = request.user.language
     label = text(language, f"proceedings.kind_{edition.paper_kind}")
-    for line in lines_of(edition):
+    for line in fragments_of(edition):
         if line.warning and line.text:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)

@@ -33,7 +33,7 @@ edits = Table(
 )
 
 
-class LineEdit(Record, frozen=True):
+class FragmentEdit(Record, frozen=True):
     """A clerk's own words for one line of a paper, and the words that they replace."""
 
     stored_in = edits

@@ -34,7 +34,7 @@ from office.kit.formats import parse_id, to_iso_date
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.oversight.proceedings import agenda, appraisals, papers
-from office.oversight.proceedings.corrections import lines_of
+from office.oversight.proceedings.corrections import fragments_of
 from office.oversight.proceedings.drafts import (
     BINDING,
     MeetingPaperDraft,
@@ -211,7 +211,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     history = papers.editions_of(request.db, paper)
     update = draft.standing and queued_update(request.db, draft.standing.id)
     locked = draft.locked
-    lines = lines_of(edition) if edition and locked else draft.lines
+    lines = fragments_of(edition) if edition and locked else draft.lines
     letterhead = draft.issuer.letterhead
     return render(
         request,

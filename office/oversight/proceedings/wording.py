@@ -49,7 +49,7 @@ ADOPTING_VERBS = re.compile(
 )
 
 
-class Line(Struct, frozen=True, omit_defaults=True):
+class Fragment(Struct, frozen=True, omit_defaults=True):
     """A part of a paper, with one paragraph for each line of its text. An empty one is left out."""
 
     key: str
@@ -119,23 +119,25 @@ def with_terms(note: Note) -> str:
     return "\n".join((*earlier, sentence(last)))
 
 
-def printed_lines(lines: Sequence[Line]) -> list[Line]:
-    """Return the lines that are printed, which are those with words.
+def printed_fragments(fragments: Sequence[Fragment]) -> list[Fragment]:
+    """Return the fragments that are printed, which are those with words.
 
     An appraisal's topics on which nothing was written lose their headings, and the others are
     renumbered.
     """
-    written = [line.key for line in lines if line.key in TOPICS and line.text.strip()]
+    written = [
+        fragment.key for fragment in fragments if fragment.key in TOPICS and fragment.text.strip()
+    ]
     headings = [f"topic_{topic}" for topic in (*written, "details")] if written else []
-    printed: list[Line] = []
-    for line in lines:
-        if line.key in headings:
-            number = f"{headings.index(line.key) + 1}."
-            printed.append(replace(line, text=re.sub(r"^\d\.", number, line.text)))
-        elif line.text and not line.key.startswith("topic_"):
-            if line.key == "part_proposals" and printed[-1].key == "part_opinions":
-                printed.append(Line("no_opinion", say("no_opinion")))
-            printed.append(line)
+    printed: list[Fragment] = []
+    for fragment in fragments:
+        if fragment.key in headings:
+            number = f"{headings.index(fragment.key) + 1}."
+            printed.append(replace(fragment, text=re.sub(r"^\d\.", number, fragment.text)))
+        elif fragment.text and not fragment.key.startswith("topic_"):
+            if fragment.key == "part_proposals" and printed[-1].key == "part_opinions":
+                printed.append(Fragment("no_opinion", say("no_opinion")))
+            printed.append(fragment)
     return printed
 
 
@@ -158,7 +160,9 @@ class Writer:
             "council": account.export.session.council,
         }
 
-    def lines(self, paper: MeetingPaperKey, draft: str = "", submissions: str = "") -> list[Line]:
+    def lines(
+        self, paper: MeetingPaperKey, draft: str = "", submissions: str = ""
+    ) -> list[Fragment]:
         """Return a paper's title, then its body. `draft` is the title of what is appraised."""
         if paper.kind is Kind.APPRAISAL:
             return list(self._appraisal(self.account.items[paper.item], draft, submissions))
@@ -169,37 +173,37 @@ class Writer:
         }
         return list(writers[paper.kind]())
 
-    def _minutes(self) -> Iterator[Line]:
+    def _minutes(self) -> Iterator[Fragment]:
         """Yield the minutes: who came, then what happened under each item."""
-        yield Line("title", self.account.export.session.name)
+        yield Fragment("title", self.account.export.session.name)
         yield from self._attendance()
         yield self._line("part_business", Style.PART)
         events = self._events()
         for item in self.account.export.agenda:
-            of_item = [line for line in events if line.item == item.id]
+            of_item = [fragment for fragment in events if fragment.item == item.id]
             of_item += self._notes(NoteKind.PROMISE, item.id)
             of_item += self._notes(NoteKind.CONCLUSION, item.id, say("chair_concludes"))
             yield self._heading(item, self.account.places[item.id])
             yield from self._course(item, discussed=bool(of_item))
-            yield from sorted(of_item, key=lambda line: line.figures)
-        general = [line for line in events if line.item not in self.account.items]
+            yield from sorted(of_item, key=lambda fragment: fragment.figures)
+        general = [fragment for fragment in events if fragment.item not in self.account.items]
         general += self._notes(NoteKind.PROMISE, "")
         general += self._notes(NoteKind.CONCLUSION, "", say("chair_concludes"))
         if general:
             yield self._line("general", Style.HEADING)
             yield from general
         if closed := self.sitting.closed_at:
-            yield Line("end", say("end", hour=WORDING.hour(closed), day=WORDING.day(closed)))
+            yield Fragment("end", say("end", hour=WORDING.hour(closed), day=WORDING.day(closed)))
 
-    def _conclusions(self) -> Iterator[Line]:
-        yield Line("title", say("conclusions_title", **self.facts))
+    def _conclusions(self) -> Iterator[Fragment]:
+        yield Fragment("title", say("conclusions_title", **self.facts))
         yield self._line("held")
         yield from self._guests()
         yield self._line("concluded")
         yield from self._by_item(NoteKind.CONCLUSION)
         yield self._line("conclusions_end")
 
-    def _appraisal(self, item: ItemRecord, draft: str, submissions: str) -> Iterator[Line]:
+    def _appraisal(self, item: ItemRecord, draft: str, submissions: str) -> Iterator[Fragment]:
         """Yield the appraisal report on an item: the opinions, then the proposals."""
         about = lower_first(as_clause(draft or item.title))
         for verb in ("thẩm tra ", "biểu quyết ", "thông qua "):
@@ -207,79 +211,83 @@ class Writer:
         if about.lower().startswith("nghị quyết"):
             about = f"dự thảo {upper_first(about)}"
         values = {**self.facts, "draft": about}
-        yield Line("title", say("appraisal_title", **values), item=item.id)
+        yield Fragment("title", say("appraisal_title", **values), item=item.id)
         yield self._line("addressee", Style.CENTRED)
         if submissions:
             values["draft"] = say("draft_submitted", draft=about, submissions=submissions)
-        yield Line("opening", say("appraisal_opening", **values), item=item.id)
+        yield Fragment("opening", say("appraisal_opening", **values), item=item.id)
         yield from self._guests()
         remarks = list(self._of_kind(NoteKind.NOTE, item.id))
         for note in filter(self._is_by_outsider, remarks):
             words = say(
                 "outside_opinion", name=self._speaker(note.speaker), words=sentence(note.text)
             )
-            yield Line(f"outside:{note.id}", upper_first(words), item=item.id)
+            yield Fragment(f"outside:{note.id}", upper_first(words), item=item.id)
         yield self._line("part_opinions", Style.PART)
         is_draft = not about.lower().startswith("báo cáo")
         opinions = [self._opinion(note) for note in remarks if not self._is_by_outsider(note)]
         for topic in TOPICS:
             if is_draft:
                 yield self._line(f"topic_{topic}", Style.HEADING)
-            yield Line(topic, "", item=item.id, hint=f"proceedings.hint_{topic}")
+            yield Fragment(topic, "", item=item.id, hint=f"proceedings.hint_{topic}")
         if opinions and is_draft:
             yield self._line("topic_details", Style.HEADING)
         yield from opinions
         yield self._line("part_proposals", Style.PART)
-        yield from (line for line in self._events() if line.figures and line.item == item.id)
+        yield from (
+            fragment for fragment in self._events() if fragment.figures and fragment.item == item.id
+        )
         for result in self._results_on(item.id):
             if not result.vote or result.vote.item != item.id:
                 yield self._result(result)
         yield from self._checked_notes(NoteKind.CONCLUSION, item.id)
         yield self._line("appraisal_end")
 
-    def _opinion(self, note: Note) -> Line:
+    def _opinion(self, note: Note) -> Fragment:
         """Return an opinion for an appraisal, without its speaker: the whole council reads it."""
         invited = any(GUEST_ROLES & set(person.roles) for person in self.account.people.values())
         may_be_guest = not note.speaker and (invited or self.account.link_guests)
-        return Line(
+        return Fragment(
             f"opinion:{note.id}",
             f"- {upper_first(sentence(note.text))}",
             item=note.item,
             warning="proceedings.warning_no_speaker" if may_be_guest else "",
         )
 
-    def _hearing(self) -> Iterator[Line]:
+    def _hearing(self) -> Iterator[Fragment]:
         """Yield a hearing's conclusion: who came, then its notes, promises and conclusions."""
-        yield Line("title", say("hearing_title", **self.facts))
+        yield Fragment("title", say("hearing_title", **self.facts))
         yield from self._attendance()
         for kind in (NoteKind.NOTE, NoteKind.PROMISE, NoteKind.CONCLUSION):
             yield self._line(f"part_{kind}", Style.PART)
-            yield from list(self._by_item(kind)) or [Line(f"none:{kind}", say("none"))]
+            yield from list(self._by_item(kind)) or [Fragment(f"none:{kind}", say("none"))]
         yield self._line("hearing_end")
 
-    def _attendance(self) -> Iterator[Line]:
+    def _attendance(self) -> Iterator[Fragment]:
         """Yield the opening part: time and place, chair, secretary, members and guests."""
         account = self.account
         sitting = self.sitting
         yield self._line("part_who", Style.PART)
-        yield Line("began", say("began", hour=WORDING.hour(sitting.opened_at or ""), **self.facts))
+        yield Fragment(
+            "began", say("began", hour=WORDING.hour(sitting.opened_at or ""), **self.facts)
+        )
         online = say("online") if self.host.online else ""
         if venue := join_clauses((account.export.session.venue, online)):
-            yield Line("venue", WORDING.block("venue", venue=venue))
+            yield Fragment("venue", WORDING.block("venue", venue=venue))
         yield self._line("chair")
-        yield Line("secretary", say("secretary", name=self._person(self.host.secretary)))
+        yield Fragment("secretary", say("secretary", name=self._person(self.host.secretary)))
         for body in self.host.bodies:
             yield self._members(body)
-        for line in sittings.opening(account, WORDING, sitting):
-            if not line.key.startswith(("sitting:", "opened:", "quorum:")):
-                yield Line(line.key, line.text, figures=line.figures)
+        for fragment in sittings.opening(account, WORDING, sitting):
+            if not fragment.key.startswith(("sitting:", "opened:", "quorum:")):
+                yield Fragment(fragment.key, fragment.text, figures=fragment.figures)
         yield from self._guests(listed=substitutes_at(sitting))
         # Somebody who comes back in another browser is admitted a second time.
         if names := join_clauses(dict.fromkeys(account.link_guests)):
-            yield Line("link_guests", say("link_guests", names=names))
+            yield Fragment("link_guests", say("link_guests", names=names))
 
-    def _members(self, body: Body) -> Line:
-        """Return the line that names a body's members who came, and says if they are a quorum.
+    def _members(self, body: Body) -> Fragment:
+        """Return the fragment that names a body's members who came, and says if they are a quorum.
 
         It names all who came at any time. Each vote states how many were present for it.
         """
@@ -292,24 +300,26 @@ class Writer:
         if body.rules.quorum is not Threshold.NONE:
             needed = body.rules.quorum.of(len(members))
             words += " " + say("quorum" if len(names) >= needed else "no_quorum", needed=needed)
-        return Line(f"members:{body.key}", words, figures=True)
+        return Fragment(f"members:{body.key}", words, figures=True)
 
     def _present(self) -> list[str]:
         came = {entry.person for entry in self.sitting.attendance if entry.kind not in ABSENT}
         return [person for person in self.account.people if person in came]
 
-    def _guests(self, listed: Iterable[str] = ()) -> Iterator[Line]:
-        """Yield the line that names the guests, except those already `listed`."""
+    def _guests(self, listed: Iterable[str] = ()) -> Iterator[Fragment]:
+        """Yield the fragment that names the guests, except those already `listed`."""
         named = self.account.delegates.union(listed)
         guests = (person for person in self._present() if person not in named)
         names = join_clauses(map(self._person, guests))
-        yield Line("guests", names and say("guests", names=names), hint="proceedings.hint_guests")
+        yield Fragment(
+            "guests", names and say("guests", names=names), hint="proceedings.hint_guests"
+        )
 
-    def _course(self, item: ItemRecord, *, discussed: bool) -> Iterator[Line]:
-        """Yield the line that says who presented an item, or why it was not discussed."""
+    def _course(self, item: ItemRecord, *, discussed: bool) -> Iterator[Fragment]:
+        """Yield the fragment that says who presented an item, or why it was not discussed."""
         words = ""
         if item.id in self.account.secret:
-            yield Line(f"secret:{item.id}", WORDING.block("secret"), figures=True)
+            yield Fragment(f"secret:{item.id}", WORDING.block("secret"), figures=True)
             return
         if item.stage is ItemStage.DROPPED:
             words = say("dropped")
@@ -317,9 +327,9 @@ class Writer:
             words = say("not_discussed")
         elif item.presenter:
             words = say("presented", name=item.presenter)
-        yield Line(f"course:{item.id}", words, item=item.id, hint="proceedings.hint_presented")
+        yield Fragment(f"course:{item.id}", words, item=item.id, hint="proceedings.hint_presented")
 
-    def _events(self) -> list[Line]:
+    def _events(self) -> list[Fragment]:
         """Return speeches, notes, votes and breaks in the order of the journal."""
         drafted = (
             *floor.lines(self.account, WORDING, self.speech_texts),
@@ -330,22 +340,22 @@ class Writer:
         speeches = dict(self._speeches())
         numbered = [
             (
-                line.events[0],
-                Line(
-                    line.key,
-                    speeches.get(line.key, line.text),
-                    item=line.item,
-                    figures=line.figures,
+                fragment.events[0],
+                Fragment(
+                    fragment.key,
+                    speeches.get(fragment.key, fragment.text),
+                    item=fragment.item,
+                    figures=fragment.figures,
                 ),
             )
-            for line in drafted
+            for fragment in drafted
         ]
         notes = (note for note in self.account.notes if note.kind is NoteKind.NOTE)
         numbered += [(int(note.id), self._note(note)) for note in notes]
-        return [line for _, line in sorted(numbered, key=lambda pair: pair[0])]
+        return [fragment for _, fragment in sorted(numbered, key=lambda pair: pair[0])]
 
     def _speeches(self) -> Iterator[tuple[str, str]]:
-        """Yield the key and the words of each speech's line.
+        """Yield the key and the words of each speech's fragment.
 
         Unless a speech is quoted, its speaker is named only once for an item, and not at all if a
         note names them with their words.
@@ -362,7 +372,7 @@ class Writer:
             )
             named.add(turn)
 
-    def _by_item(self, kind: NoteKind) -> Iterator[Line]:
+    def _by_item(self, kind: NoteKind) -> Iterator[Fragment]:
         """Yield the notes of one kind under their items' headings, then the general ones."""
         items = [item for item in self.account.export.agenda if self._section(kind, item.id)]
         for place, item in enumerate(items, 1):
@@ -370,10 +380,10 @@ class Writer:
             yield from self._section(kind, item.id)
         general = self._section(kind, "")
         if general and items:
-            yield Line(f"general:{kind}", f"{len(items) + 1}. {say('general')}", Style.HEADING)
+            yield Fragment(f"general:{kind}", f"{len(items) + 1}. {say('general')}", Style.HEADING)
         yield from general
 
-    def _section(self, kind: NoteKind, item: str) -> list[Line]:
+    def _section(self, kind: NoteKind, item: str) -> list[Fragment]:
         """Return an item's notes. Its conclusions follow the results of its votes."""
         if kind is NoteKind.NOTE:
             return self._notes(kind, item)
@@ -385,7 +395,7 @@ class Writer:
         """Return the results on an item, on its parts, and on the items that it is a part of."""
         return [result for result in self.results if are_related(self.account, item, result.item)]
 
-    def _result(self, result: Result) -> Line:
+    def _result(self, result: Result) -> Fragment:
         vote = result.vote
         count = vote.tally.in_favour if vote and vote.tally else 0
         total = vote.frozen.total if vote and vote.frozen else 0
@@ -396,10 +406,10 @@ class Writer:
         if result.outcome == "adopted" and 2 * count == total and self.host.casting_voter:
             words += " " + say("casting_vote")
         key = f"decision:{result.item}:{vote.id}" if vote else f"dropped:{result.item}"
-        return Line(key, words, item=result.item, figures=True)
+        return Fragment(key, words, item=result.item, figures=True)
 
-    def _checked_notes(self, kind: NoteKind, item: str) -> list[Line]:
-        """Return the lines of an item's notes of one kind, each with its warning if any."""
+    def _checked_notes(self, kind: NoteKind, item: str) -> list[Fragment]:
+        """Return the fragments of an item's notes of one kind, each with its warning if any."""
         notes = self._of_kind(kind, item)
         return [replace(self._note(note), warning=self._warning(note)) for note in notes]
 
@@ -435,24 +445,24 @@ class Writer:
         is_guest = person and GUEST_ROLES & set(person.roles)
         return say("by_guest" if is_guest else "by_non_member", name=name)
 
-    def _heading(self, item: ItemRecord, place: int, part: str = "item") -> Line:
+    def _heading(self, item: ItemRecord, place: int, part: str = "item") -> Fragment:
         """Return an item's numbered heading. A secret item's title is left out."""
         key = f"heading:{part}:{item.id}"
         if item.id in self.account.secret:
             title = WORDING.word("record.secret_item")
-            return Line(key, f"{place}. {title}", Style.HEADING, figures=True)
-        return Line(key, f"{place}. {upper_first(item.title)}", Style.HEADING, item.id)
+            return Fragment(key, f"{place}. {title}", Style.HEADING, figures=True)
+        return Fragment(key, f"{place}. {upper_first(item.title)}", Style.HEADING, item.id)
 
     def _of_kind(self, kind: NoteKind, item: str) -> Iterable[Note]:
         """Return an agenda item's notes of one kind. An empty `item` means the general ones."""
         return (note for note in self.account.notes if (note.kind, note.item) == (kind, item))
 
-    def _notes(self, kind: NoteKind, item: str, label: str = "") -> list[Line]:
-        """Return the lines of an item's notes of one kind, each beginning with any `label`."""
+    def _notes(self, kind: NoteKind, item: str, label: str = "") -> list[Fragment]:
+        """Return the fragments of an item's notes of one kind, each beginning with any `label`."""
         return [self._note(note, label) for note in self._of_kind(kind, item)]
 
-    def _note(self, note: Note, label: str = "") -> Line:
-        """Return a note's line, which begins with who said or promised it, or with `label`."""
+    def _note(self, note: Note, label: str = "") -> Fragment:
+        """Return a note's fragment, which begins with who said or promised it, or with `label`."""
         if note.kind is NoteKind.PROMISE:
             label = say("promises", body=promiser(self.account, note) or "…")
         elif note.kind is NoteKind.NOTE and note.speaker:
@@ -460,7 +470,7 @@ class Writer:
         if note.kind is NoteKind.CONCLUSION and self._is_by_outsider(note):
             label = say("outside_proposal", name=self._speaker(note.speaker))
         words = "- " + upper_first(" ".join(filter(None, (label, with_terms(note)))))
-        return Line(f"note:{note.id}", words, item=note.item, note=note.id)
+        return Fragment(f"note:{note.id}", words, item=note.item, note=note.id)
 
     def _person(self, key: str) -> str:
         """Return a person's polite name and title, or "…" if they are unknown."""
@@ -471,6 +481,6 @@ class Writer:
             else "…"
         )
 
-    def _line(self, key: str, style: Style = Style.BODY) -> Line:
+    def _line(self, key: str, style: Style = Style.BODY) -> Fragment:
         """Return the catalogue's sentence `key`, filled in with the meeting's facts."""
-        return Line(key, say(key, **self.facts), style)
+        return Fragment(key, say(key, **self.facts), style)

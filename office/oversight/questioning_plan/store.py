@@ -5,7 +5,7 @@ them.
 """
 
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict, Unpack
 
 from msgspec import Struct, convert
 from sqlalchemy import Connection, select
@@ -16,6 +16,13 @@ from office.decisions.opinions.tables import forms
 from office.kit.changes import Change
 from office.oversight.questioning_plan.tables import plans, proposals
 from office.papers.outgoing.series import issuing_units
+
+
+class PlanColumns(TypedDict, total=False):
+    proposal_form: int
+    choice_form: int
+    applied_form: int
+    dossiers: dict[str, str]
 
 
 class Plan(Struct, frozen=True):
@@ -40,7 +47,7 @@ def get_plan(connection: Connection, session: int) -> Plan:
     return convert(row, Plan, from_attributes=True) if row else Plan(session)
 
 
-def save_plan(tx: Change, session: int, **values: object) -> None:
+def save_plan(tx: Change, session: int, **values: Unpack[PlanColumns]) -> None:
     tx.update_or_insert(plans, {"id": session}, **values)
 
 

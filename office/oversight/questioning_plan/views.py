@@ -73,7 +73,7 @@ def section(request: PageRequest, subject: str) -> Timetable | None:
 
 
 def _load_timetable(request: PageRequest, context: SessionContext) -> Timetable:
-    return Timetable(request.db, request, Topics(request.db, context.number, context.meeting))
+    return Timetable(request, Topics(request.db, context.number, context.meeting))
 
 
 def _get_council_session(request: PageRequest) -> SessionContext:
@@ -244,6 +244,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
     step, opening = timetable.next, timetable.topics.opening
     due = timetable.topics.due(step) if step else None
     near = due and opening and due.day - NOTICE <= request.today < opening
-    if step and due and near and timetable.lines[step].progress is not Progress.WAITING:
+    if step and due and near and timetable.rows[step].progress is not Progress.WAITING:
         title = text(language, f"questioning_plan.step_{step}")
         yield Todo(title=title, detail=meeting.session.name, path=path, act=act, due=due.day)

@@ -1,5 +1,4 @@
-"""Builds the drafts of a supervision's papers for `office.papers.paperwork`, with one user's rights.
-"""
+"""Builds the drafts of a supervision's papers for `paperwork`, with one user's rights."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial

@@ -7,7 +7,7 @@ A subject is the key of the source of tasks: `outline:<id>` for the bodies' repo
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from msgspec import Struct, convert
 from sqlalchemy import (
@@ -244,11 +244,18 @@ def is_locked(paper: PaperRecord | None) -> bool:
     return paper is not None and bool(paper.day or paper.state in UNISSUED)
 
 
-def set_paper(tx: Change, id: int, kind: Kind, **values: Any) -> None:
+class PaperColumns(TypedDict, total=False):
+    fixed: str
+    outgoing: int | None
+    notation: str
+    day: date | None
+
+
+def set_paper(tx: Change, id: int, kind: Kind, **values: Unpack[PaperColumns]) -> None:
     if result := tx.connection.scalar(select(papers.c.id).filter_by(supervision=id, kind=kind)):
         tx.update(papers, result, **values)
     else:
-        tx.insert(papers, **empty_text_values(papers) | {"kind": kind} | values, supervision=id)
+        tx.insert(papers, **{**empty_text_values(papers), **values, "kind": kind}, supervision=id)
 
 
 def check_open(supervision: Supervision) -> None:

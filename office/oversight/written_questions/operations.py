@@ -196,13 +196,16 @@ def _deadline(connection: Connection, start: date) -> dict[str, Any]:
     return {"due": due.day, "due_basis": basis}
 
 
-def add_answer(tx: Change, question: Question, **values: Any) -> Answer:
+def add_answer(
+    tx: Change, question: Question, *, report: int | None = None, notation: str = "", text: str = ""
+) -> Answer:
     """Pass an answer to the delegate, whose time to object starts today."""
     today = localtime(tx.now).date()
     object_by = Deadlines(tx.connection).due("answer_contest", today).day
     delete_notices(tx.connection, question.own_path, NOTICES.values())
     notify_delegate(tx, question, NOTICES[Stage.ANSWERED])
-    return _insert_answer(tx, question, Answer(day=today, object_by=object_by, **values))
+    answer = Answer(day=today, object_by=object_by, report=report, notation=notation, text=text)
+    return _insert_answer(tx, question, answer)
 
 
 def enter_answer(

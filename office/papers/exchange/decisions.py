@@ -11,7 +11,6 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.database.rows import Values
 from office.kit.files.attachments import attach
 from office.kit.registry import implementations_of
 from office.kit.rights.bodies import Body
@@ -34,16 +33,17 @@ from office.papers.registers.notation import tidy_notation
 URGENCY = tuple(URGENCIES)  # by priority
 
 
-def entry_for(package: InboxMessage) -> Values:
+def entry_for(package: InboxMessage, arrived: date) -> book.ReceivedPaper:
     named = normalize_text(package.subject).startswith(normalize_text(package.kind))
-    return {
-        "sender": package.sender_name,
-        "notation": tidy_notation(package.code),
-        "dated": package.issued,
-        "title": package.subject if named else f"{package.kind} {package.subject}",
-        "urgency": URGENCY[package.priority],
-        "due": package.due,
-    }
+    return book.ReceivedPaper(
+        arrived=arrived,
+        sender=package.sender_name,
+        notation=tidy_notation(package.code),
+        dated=package.issued,
+        title=package.subject if named else f"{package.kind} {package.subject}",
+        urgency=URGENCY[package.priority],
+        due=package.due,
+    )
 
 
 def superseded(connection: Connection, package: InboxMessage, today: date) -> list[InboxMessage]:
@@ -65,7 +65,7 @@ def accept(tx: Change, package: InboxMessage, lead: Body | None) -> int:
     `lead`, and gets a task if it has a deadline.
     """
     today = localtime(tx.now).date()
-    entry = book.enter(tx, entry_for(package) | {"arrived": today}, tx.by.actor)
+    entry = book.enter(tx, entry_for(package, today), tx.by.actor)
     for enclosure in list_enclosures(tx.connection, package.id):
         attach(tx, incoming.name, entry, enclosure.file, enclosure.name)
         if enclosure.report:
@@ -81,7 +81,9 @@ def accept(tx: Change, package: InboxMessage, lead: Body | None) -> int:
         assign(
             tx,
             book.read_paper(tx.connection, entry),
-            {"assignee": "", "handler": lead.body, "due": package.due},
+            assignee="",
+            handler=lead.body,
+            due=package.due,
         )
     if package.due:
         for give_task in implementations_of(ANSWER_DUE):

@@ -8,6 +8,7 @@ from msgspec import convert
 from sqlalchemy import Connection
 
 from hub.catalogue import text
+from hub.clock import localtime
 from office.kit.text import format_timestamp
 from office.papers.exchange import signature
 from office.papers.exchange.decisions import entry_for
@@ -55,7 +56,7 @@ def findings_on(
     else:
         findings.append(Finding("late", t("exchange.ground_misaddressed"), "", "misaddressed"))
     came = t("exchange.came", count=package.times, at=format_timestamp(package.arrived_at))
-    double = double_of(connection, entry_for(package))
+    double = double_of(connection, entry_for(package, localtime(package.arrived_at).date()))
     if double and double.id != package.incoming:
         entry = f"{t('incoming.called', serial=double.serial)}, {double.sender}"
         # An update is meant to have the number of the document that it updates.

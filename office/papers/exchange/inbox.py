@@ -38,7 +38,7 @@ DOCUMENTS = (State.WAITING, State.ACCEPTED, State.REFUSED, State.RECALLED, State
 LONGEST_NAME, LONGEST_TEXT = 200, 2000  # the package keeps the rest
 
 
-class Arrival:
+class PackageFiler:
     """Files one package of the inbox, within one change."""
 
     def __init__(self, tx: Change, id: int, sender: Organ, own_id: str) -> None:

@@ -1,5 +1,7 @@
 """Puts messages into the outbox, in the same transaction as the action that they report."""
 
+from typing import TypedDict, Unpack
+
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
@@ -105,7 +107,19 @@ def wake(connection: Connection) -> None:
         resume(connection, job)
 
 
-def note_link(connection: Connection, **values: object) -> None:
+class LinkColumns(TypedDict, total=False):
+    polled_at: int | None
+    reached_at: int
+    away_since: int | None
+    fault: Fault | None
+    listed_at: int
+    list_scheduled_at: int
+    list_checked_at: int
+    list_fault: Fault | None
+    list_version: str
+
+
+def note_link(connection: Connection, **values: Unpack[LinkColumns]) -> None:
     if not connection.execute(link.update().values(values)).rowcount:
         connection.execute(link.insert().values(id=1, **values))
 

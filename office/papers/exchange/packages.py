@@ -80,15 +80,15 @@ def _unpack(job: Job, package: InboxMessage, folder: Path) -> None:
         update_package(
             tx.connection, package.id, signature=signature, warnings=message.warnings, fault=None
         )
-        arrival = exchange_inbox.Arrival(
+        filer = exchange_inbox.PackageFiler(
             tx, package.id, message.sender, job.settings.exchange_organ_id
         )
         if not isinstance(message, Document):
-            arrival.take_status(message)
+            filer.take_status(message)
         elif secret:
-            arrival.refuse_secret(message)
+            filer.refuse_secret(message)
         else:
-            arrival.take_document(message, files)
+            filer.take_document(message, files)
 
 
 def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
@@ -101,8 +101,8 @@ def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
         own_id = job.settings.exchange_organ_id
-        arrival = exchange_inbox.Arrival(tx, package.id, document.sender, own_id)
-        return arrival.take_data(document, data)
+        filer = exchange_inbox.PackageFiler(tx, package.id, document.sender, own_id)
+        return filer.take_data(document, data)
 
 
 def _scan(job: Job, attachment: Attachment) -> None:

@@ -13,6 +13,7 @@ from office.papers.exchange import (
     outbox_views,
     overview,
 )
+from office.papers.exchange.edxml.statuses import StatusCode
 from office.papers.exchange.ends.connection import CONNECTION
 from office.papers.exchange.erasure import erase_papers
 from office.papers.exchange.history import exchange_events
@@ -52,7 +53,7 @@ SLICE = Slice(
     manual="exchange",
     hooks=[
         SERVICE_CONNECTIONS.implement([CONNECTION]),
-        MACRO_VALUES.implement({"exchange_moment": format_timestamp}),
+        MACRO_VALUES.implement({"exchange_moment": format_timestamp, "StatusCode": StatusCode}),
         PAPER_ANNULLED.implement(operations.on_annulled),
         SUBJECTS_ERASED.implement(erase_papers),
         SECTIONS.implement(

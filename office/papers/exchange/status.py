@@ -8,6 +8,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.database.records import fetch_all
+from office.papers.exchange.edxml.statuses import StatusCode
 from office.papers.exchange.organs.directory import Directory
 from office.papers.exchange.receipts import COPIES, SentCopy, is_stopped
 from office.papers.exchange.tables import copies
@@ -15,7 +16,11 @@ from office.papers.outgoing.hooks import DeliveryStatus, RecipientStatus
 from office.papers.outgoing.recipients import Delivery
 from office.papers.outgoing.tables import PaperRecipient, outgoing
 
-SHAPES = {"13": "wait", "15": "stop", "16": "late"}
+SHAPES: dict[str, str] = {
+    StatusCode.RECALL_ASKED: "wait",
+    StatusCode.RECALL_AGREED: "stop",
+    StatusCode.RECALL_REFUSED: "late",
+}
 
 
 def statuses_of(
@@ -76,7 +81,7 @@ def _add_labels(
 def _recall_summary(sent: list[SentCopy], language: str) -> str:
     """Return the words for how far a recall has come, or "" if there is none."""
     if asked := [copy.recall for copy in sent if copy.recall]:
-        back = asked.count("15")
+        back = asked.count(StatusCode.RECALL_AGREED)
         return text(language, "exchange.tally_recalled", back=back, count=len(asked))
     return text(language, "exchange.stopped") if any(map(is_stopped, sent)) else ""
 
@@ -90,12 +95,12 @@ def _recipient_status(
     """
     if recalled := [copy for copy in meant if copy.recall]:
         codes = {copy.recall for copy in recalled}
-        kept = [copy for copy in recalled if copy.recall == "16"]
+        kept = [copy for copy in recalled if copy.recall == StatusCode.RECALL_REFUSED]
         reason = (
             f"{copy.name}: {copy.recall_reason}" if meant[1:] else copy.recall_reason
             for copy in kept
         )
-        code = "16" if kept else min(codes)
+        code = StatusCode.RECALL_REFUSED if kept else min(codes)
         words = text(language, f"exchange.status_{code}")
         return RecipientStatus(
             SHAPES[code],

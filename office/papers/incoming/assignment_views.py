@@ -40,7 +40,9 @@ def page(request: PageRequest) -> Response:
 
     def save(tx: Change, form: AssignmentForm) -> int:
         handler = ", ".join(filter(None, (people.get(form.assignee.data), form.handler.data)))
-        return assign(tx, book.get_paper(tx.connection, request), form.data | {"handler": handler})
+        order = form.data
+        order["handler"] = handler
+        return assign(tx, book.get_paper(tx.connection, request), **order)
 
     origin, t = f"{IN}/{paper.id}", partial(text, request.user.language)
     if save_form(request, read, save):

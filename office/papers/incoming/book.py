@@ -9,6 +9,7 @@ from itertools import chain, count
 from string import ascii_lowercase
 from typing import Any
 
+from msgspec import Struct, structs
 from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
@@ -37,6 +38,18 @@ TEXTS = ("notation", "note", "handler", "assignee", "instruction", "receipt", "o
 BLANK = dict.fromkeys(TEXTS, "") | {"urgency": USUAL, "secrecy": NOT_SECRET, "dated": None}
 
 
+class ReceivedPaper(Struct, frozen=True, kw_only=True):
+    sender: str
+    title: str
+    arrived: date
+    notation: str = ""
+    dated: date | None = None
+    urgency: str = USUAL
+    secrecy: str = NOT_SECRET
+    note: str = ""
+    due: date | None = None
+
+
 def get_paper(connection: Connection, request: PageRequest) -> IncomingPaper:
     """Return the paper whose id is in the path, or raise NotFound if the user may not read it."""
     query = select(incoming).filter_by(id=parse_id(request.path["id"]))
@@ -60,11 +73,11 @@ def clock_doubt(connection: Connection, today: date) -> UserError | None:
     return doubt_about(connection, today, last=last, latest=last)
 
 
-def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
+def enter(tx: Change, paper: ReceivedPaper, owner: str) -> int:
     """Enter a paper under the next serial (số đến) of its year of arrival, and return its id."""
     if doubt := clock_doubt(tx.connection, localtime(tx.now).date()):
         raise doubt
-    serial = str(next_serial(tx.connection, values["arrived"].year))
+    values, serial = structs.asdict(paper), str(next_serial(tx.connection, paper.arrived.year))
     return _insert(tx, {**values, "serial": serial, "state": State.NEW, "imported": False}, owner)
 
 
@@ -81,11 +94,11 @@ def _retire_notices(tx: Change, paper: IncomingPaper) -> None:
     retire_notices(tx.connection, tx.now, notice.c.link == f"{IN}/{paper.id}")
 
 
-def double_of(connection: Connection, values: Mapping[str, Any]) -> IncomingPaper | None:
+def double_of(connection: Connection, paper: ReceivedPaper) -> IncomingPaper | None:
     """Return the earlier entry of the same paper, even if its sender was spelt differently."""
-    same = incoming.c.identity == identity(values)
-    if values["notation"] and values["dated"]:
-        same |= (incoming.c.notation == values["notation"]) & (incoming.c.dated == values["dated"])
+    same = incoming.c.identity == identity(structs.asdict(paper))
+    if paper.notation and paper.dated:
+        same |= (incoming.c.notation == paper.notation) & (incoming.c.dated == paper.dated)
     query = select(incoming).where(same, incoming.c.state != State.RETURNED)
     return fetch_first(connection, IncomingPaper, query.order_by(incoming.c.id).limit(1))
 
@@ -97,8 +110,8 @@ def _insert(tx: Change, values: Mapping[str, Any], owner: str) -> int:
     return int(tx.insert(incoming, **row, **derived_values(incoming, row)))
 
 
-def _import_line(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
-    """Import one line of an older book, and return its id.
+def _import_entry(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
+    """Import one entry of an older book, and return its id.
 
     It keeps its serial, with a letter added if another paper has that. It counts as done unless its
     deadline is still to come.
@@ -116,10 +129,10 @@ def _import_line(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
 
 
 def _undo_import(tx: Change, _: Actor, changes: list[int]) -> None:
-    """Undo a change, if all that it did was to import lines of an older book.
+    """Undo a change, if all that it did was to import entries of an older book.
 
     Only those can be removed, because their serials were not given here. They stay used, and
-    the same lines can be imported again.
+    the same entries can be imported again.
     """
     for done in tx.undo(changes[0]):
         if done.table != incoming.name or done.before or not (done.after or {})["imported"]:
@@ -134,7 +147,7 @@ IMPORTER = Importer(
     form=BookForm,
     read=READ,
     write=KEEP,
-    add=_import_line,
+    add=_import_entry,
     headings={
         "arrived": ["Ngày nhận", "Ngày tháng đến"],
         "sender": ["Nơi gửi", "Cơ quan ban hành", "Cơ quan gửi", "Nơi ban hành", "Đơn vị gửi"],
@@ -154,16 +167,27 @@ IMPORTER = Importer(
 )
 
 
-def assign(tx: Change, paper: IncomingPaper, order: Mapping[str, Any]) -> int:
+def assign(
+    tx: Change,
+    paper: IncomingPaper,
+    *,
+    assignee: str,
+    handler: str,
+    due: date | None,
+    instruction: str | None = None,
+) -> int:
     """Assign a paper, notify the assignee, and return the paper's id.
 
-    `order` has the columns `assignee`, `handler` and `due`, and perhaps `instruction`. A new
+    Without an `instruction`, the paper keeps the one that it has. A new
     handler has yet to acknowledge receipt. The notice names only the paper's serial.
     """
-    same = paper.assignee == order["assignee"] and paper.handler == order["handler"]
+    same = paper.assignee == assignee and paper.handler == handler
     passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
     _retire_notices(tx, paper)
-    if order["assignee"] and order["assignee"] != tx.by.actor:
-        facts = {"link": f"{IN}/{paper.id}", "due": order["due"], "serial": paper.serial}
-        notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)
+    if assignee and assignee != tx.by.actor:
+        facts = {"link": f"{IN}/{paper.id}", "due": due, "serial": paper.serial}
+        notify(tx.connection, assignee, "incoming.given", tx.now, **facts)
+    order: dict[str, object] = {"assignee": assignee, "handler": handler, "due": due}
+    if instruction is not None:
+        order["instruction"] = instruction
     return amend(tx, paper, state=State.ASSIGNED, outcome="", **order, **passed)

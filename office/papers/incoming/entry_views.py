@@ -22,7 +22,11 @@ def new(request: PageRequest) -> Response:
     if paper := save_form(request, lambda _: _new_form(request), partial(_enter, request)):
         return request.redirect(f"{IN}/{paper}")
     form = _new_form(request)
-    double = book.double_of(request.db, form.data) if request.form and form.accepted() else None
+    double = (
+        book.double_of(request.db, book.ReceivedPaper(**form.data))
+        if request.form and form.accepted()
+        else None
+    )
     following = t("incoming.following", serial=book.next_serial(request.db, today.year))
     return render_form(
         request,
@@ -52,11 +56,12 @@ def _enter(request: PageRequest, tx: Change, form: PaperForm) -> int | None:
     Return None if the clock is doubtful, or if the paper has a duplicate that the clerk has not yet
     confirmed in the field `beside`.
     """
-    double = book.double_of(tx.connection, form.data)
+    paper = book.ReceivedPaper(**form.data)
+    double = book.double_of(tx.connection, paper)
     unseen = double and request.form.get("beside") != str(double.id)
     if unseen or book.clock_doubt(tx.connection, localtime(tx.now).date()):
         return None  # the form comes back and says why
-    return book.enter(tx, form.data, request.session.person)
+    return book.enter(tx, paper, request.session.person)
 
 
 def edit(request: PageRequest) -> Response:

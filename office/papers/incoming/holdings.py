@@ -35,8 +35,7 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 def _hand_over(tx: Change, departure: Departure, id: str, person: str) -> None:
     paper = book.read_paper(tx.connection, int(id))
-    order = {"assignee": person, "handler": departure.names[person], "due": paper.due}
-    assign(tx, paper, order)
+    assign(tx, paper, assignee=person, handler=departure.names[person], due=paper.due)
 
 
 def _take_back(tx: Change, _: Departure, id: str) -> None:

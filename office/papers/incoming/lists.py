@@ -34,21 +34,21 @@ PRINTED = {"arrived": 20, "serial": 13, "sender": 32, "notation": 34, "dated": 2
 PRINTED |= {"handler": 28, "passed_on": 20, "receipt": 24, "note": 26}
 
 
-class _PrintedLine(IncomingPaper, frozen=True):
+class _PrintedEntry(IncomingPaper, frozen=True):
     heading: str
 
 
-def _lines(
+def _entries(
     _: Connection, papers: list[IncomingPaper], __: set[int], language: str
-) -> list[_PrintedLine]:
+) -> list[_PrintedEntry]:
     """Return the papers as they are printed. The note also says what became of each."""
 
-    def line(paper: IncomingPaper) -> _PrintedLine:
+    def line(paper: IncomingPaper) -> _PrintedEntry:
         returned = STATE.show(paper.state, language) if paper.state == State.RETURNED else ""
         note = joined(returned, paper.outcome, paper.note)
         values = paper.as_dict()
         values["note"] = note
-        return _PrintedLine(**values, heading=paper.title)
+        return _PrintedEntry(**values, heading=paper.title)
 
     return list(map(line, papers))
 
@@ -62,7 +62,7 @@ PRINTER = Printer(
     widths=tuple(PRINTED.values()),
     record=IncomingPaper,
     hidden=lambda _: false(),
-    lines=_lines,
+    lines=_entries,
 )
 JOBS = (PRINTER.job, IMPORTER.job, UNDOING.job)
 

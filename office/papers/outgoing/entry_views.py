@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
+from typing import cast
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -10,7 +11,6 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
-from office.kit.database.rows import Values
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.papers.outgoing import operations
@@ -47,7 +47,7 @@ def correct(request: PageRequest) -> Response:
     def save(tx: Change, filled: PaperForm) -> int:
         subject = f"{CORRECTION}:{parse_id(request.path['id'])}"
         return operations.enter(
-            tx, _columns_from(filled) | {"subject": subject}, request.session.person
+            tx, {**_columns_from(filled), "subject": subject}, request.session.person
         )
 
     if paper_id := save_form(request, build_form, save):
@@ -98,12 +98,12 @@ def _fixed_fields(paper: OutgoingPaper) -> tuple[str, ...]:
     return FIXED_BY_NUMBER if is_entered(paper) else FIXED_BY_NUMBER + FIXED_BY_SIGNERS
 
 
-def _columns_from(filled: PaperForm) -> Values:
+def _columns_from(filled: PaperForm) -> operations.EnteredPaper:
     """Return the columns that a form sets. Its body and type together make the series."""
     values = {name: value for name, value in filled.data.items() if name != "secrecy"}
     if "type" in values:
         values["series"] = series_of(values.pop("body"), values.pop("type"))
-    return values
+    return cast(operations.EnteredPaper, values)
 
 
 def _save(request: PageRequest, tx: Change, filled: PaperForm) -> int:

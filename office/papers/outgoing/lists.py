@@ -21,7 +21,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.papers.outgoing.issuers import issuer_names
 from office.papers.outgoing.operations import IN_BOOK, UNISSUED, State
-from office.papers.outgoing.queries import hidden, known, lines_of
+from office.papers.outgoing.queries import entries_of, hidden, known
 from office.papers.outgoing.recipients import Delivery, with_delivery
 from office.papers.outgoing.series import (
     NORMATIVE,
@@ -90,7 +90,7 @@ PRINTER = Printer(
     widths=tuple(PRINTED.values()),
     record=OutgoingPaper,
     hidden=hidden,
-    lines=lines_of,
+    lines=entries_of,
 )
 NAMED_SERIES = 3
 
@@ -159,7 +159,7 @@ def _context(
     papers = [OutgoingPaper.from_mapping(row) for row in values["list"].rows]
     among = outgoing.c.id.in_([paper.id for paper in papers])
     withheld_ids = set(request.db.scalars(select(outgoing.c.id).where(among, withheld)))
-    values["lines"] = lines_of(request.db, papers, withheld_ids, request.user.language)
+    values["lines"] = entries_of(request.db, papers, withheld_ids, request.user.language)
     values |= _next_step_values(request, ~withheld)
     return values
 

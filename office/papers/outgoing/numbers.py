@@ -40,19 +40,17 @@ def continue_series_from(tx: Change, series: str, year: int, last: int) -> None:
         tx.insert(starts, series=series, year=year, last=last)
 
 
-def unused_series(
-    connection: Connection, request: PageRequest, among: Iterable[str]
-) -> dict[str, str]:
+def unused_series(request: PageRequest, among: Iterable[str]) -> dict[str, str]:
     """Return labels for those of the series that were never used here.
 
     They may have begun in a register on paper, so the clerk is asked for their last number.
     """
     return {
         series: text(request.user.language, f"outgoing.type_{type_of(series)}")
-        + f" (…/{symbol_of(connection, series, request.today)})"
+        + f" (…/{symbol_of(request.db, series, request.today)})"
         for series in dict.fromkeys(among)
-        if not count_of(connection, outgoing, outgoing.c.series == series, IN_USE)
-        and not count_of(connection, starts, starts.c.series == series)
+        if not count_of(request.db, outgoing, outgoing.c.series == series, IN_USE)
+        and not count_of(request.db, starts, starts.c.series == series)
     }
 
 

@@ -3,10 +3,10 @@
 Each step is one transaction, so a crash never leaves it half done.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
+from typing import Any, Required, TypedDict
 
 from sqlalchemy import Connection, Engine, select
 
@@ -45,6 +45,20 @@ from office.papers.outgoing.series import (
 )
 from office.papers.outgoing.store import find_paper
 from office.papers.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
+
+
+class EnteredPaper(TypedDict, total=False):
+    series: Required[str]
+    title: Required[str]
+    subject: str
+    session: int
+    link: str
+    signer: str
+    drafter: str
+    recipients: list[str]
+    kept_by: str
+    copies: int | None
+    note: str
 
 
 class State(StrEnum):
@@ -97,11 +111,8 @@ def signed_by(connection: Connection, paper: int) -> set[str]:
     return set(connection.scalars(query.where(signers.c.signed_at.is_not(None)))) - {""}
 
 
-def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
-    """Enter a paper that was written and signed elsewhere, and return its id.
-
-    `values` must have `series` and `title`.
-    """
+def enter(tx: Change, values: EnteredPaper, owner: str) -> int:
+    """Enter a paper that was written and signed elsewhere, and return its id."""
     blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "")
     entered = {"state": State.ENTERED, "owner": owner, "by_hand": True}
     return insert_paper(tx, {**blank, "recipients": [], **values, **entered})

@@ -47,7 +47,7 @@ _SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.
 ON_SECRET_ITEM = exists().where(outgoing.c.subject == _SECRET)
 
 
-class RegisterLine(OutgoingPaper, frozen=True):
+class ListedPaper(OutgoingPaper, frozen=True):
     withheld: bool  # the user may see only its number
     heading: str
     deliveries: list[PaperRecipient]
@@ -162,10 +162,10 @@ def hit_of(row: Row[Any]) -> Hit:
     return Hit(title, f"{OUT}/{paper.id}", joined(paper.signer, paper.note), day=paper.day)
 
 
-def lines_of(
+def entries_of(
     connection: Connection, papers: Sequence[OutgoingPaper], withheld: set[int], language: str
-) -> list[RegisterLine]:
-    """Return the register's line for each paper. Those with an id in `withheld` lack their text."""
+) -> list[ListedPaper]:
+    """Return the register's entry for each paper. Those whose id is `withheld` lack their text."""
     recipients = deliveries_of(connection, [paper.id for paper in papers])
     if channel := delivery_channel():
         statuses = channel.statuses(connection, recipients, language)
@@ -180,23 +180,23 @@ def lines_of(
         for id in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
             statuses[id].needless = text(language, "outgoing.erratum_needless")
     return [
-        _withheld_line(paper, language)
+        _withheld_entry(paper, language)
         if paper.id in withheld
-        else _line(paper, recipients[paper.id], statuses[paper.id], language)
+        else _entry(paper, recipients[paper.id], statuses[paper.id], language)
         for paper in papers
     ]
 
 
-def _line(
+def _entry(
     paper: OutgoingPaper, copies: list[PaperRecipient], status: DeliveryStatus, language: str
-) -> RegisterLine:
-    """Build a paper's line. A body that has ended is named together with its successor."""
+) -> ListedPaper:
+    """Build a paper's entry. A body that has ended is named together with its successor."""
     labels = {copy.id: status.heirs.get(copy.id, copy.name) for copy in copies}
     names = list(labels.values()) or addressees(paper.recipients)[0]
     receipts = (_receipt(copy, labels[copy.id], language) for copy in copies if copy.answered_on)
     annulled = paper.state == State.ANNULLED
     reason = text(language, "outgoing.annulled_because", reason=paper.reason.rstrip("."))
-    return RegisterLine(
+    return ListedPaper(
         **paper.as_dict(),
         withheld=False,
         heading=heading_of(paper.series, paper.title),
@@ -210,11 +210,11 @@ def _line(
     )
 
 
-def _withheld_line(paper: OutgoingPaper, language: str) -> RegisterLine:
-    """Build a paper's line without its heading, recipients, note and reason."""
+def _withheld_entry(paper: OutgoingPaper, language: str) -> ListedPaper:
+    """Build a paper's entry without its heading, recipients, note and reason."""
     bare = replace(paper, recipients=[], note="", reason="…")
     heading = heading_of(paper.series, f"({text(language, 'outgoing.withheld')})")
-    return replace(_line(bare, [], DeliveryStatus(), language), withheld=True, heading=heading)
+    return replace(_entry(bare, [], DeliveryStatus(), language), withheld=True, heading=heading)
 
 
 def _receipt(copy: PaperRecipient, name: str, language: str) -> str:

@@ -25,15 +25,15 @@ from office.papers.outgoing.numbers import unused_series
 from office.papers.outgoing.operations import State, signing_notes
 from office.papers.outgoing.paper import FILES
 from office.papers.outgoing.queries import (
-    RegisterLine,
+    ListedPaper,
     at_same_step,
     corrected_id,
     correction_of,
+    entries_of,
     heading_of,
     hidden,
     is_entered,
     is_typed,
-    lines_of,
 )
 from office.papers.outgoing.recipients import Delivery
 from office.papers.outgoing.scans import is_typeset
@@ -73,7 +73,7 @@ class RegisterEntry:
     """What the register adds to a paper's page; see `outgoing/entry.html`."""
 
     row: OutgoingPaper
-    line: RegisterLine
+    line: ListedPaper
     files: AttachmentPanel
     history: object
     channel: DeliveryChannel | None
@@ -143,7 +143,7 @@ def load_entry(
     sendings = channel.history(request.db, paper) if channel else []
     return RegisterEntry(
         row=paper,
-        line=lines_of(request.db, [paper], set(), request.user.language)[0],
+        line=entries_of(request.db, [paper], set(), request.user.language)[0],
         files=files,
         history=format_history(
             request, outgoing, paper.id, HISTORY_COLUMNS, _history_verb, sendings
@@ -157,7 +157,7 @@ def load_entry(
         next_number=next_number(request.db, paper.series, today, paper.drafter)
         if unnumbered
         else None,
-        unused_series=unused_series(request.db, request, series),
+        unused_series=unused_series(request, series),
         doubt=clock_doubt(request.db, paper.series, today) if unnumbered else None,
         today=today,
         typed=typed,

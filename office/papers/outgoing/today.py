@@ -1,4 +1,4 @@
-"""The outgoing register's to-dos for a clerk. `office.papers.signing` adds those for signed papers."""
+"""The outgoing register's to-dos for a clerk. `signing` adds those for signed papers."""
 
 from collections.abc import Collection, Iterator
 from datetime import date

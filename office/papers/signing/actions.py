@@ -71,7 +71,7 @@ def show_form(request: PageRequest, error: UserError | None = None, done: int = 
     values["ticked"] = {paper.row.id for paper in waiting if _is_ticked(request, paper)}
     values["user"] = request.form.get("user", "").strip()
     series = (paper.row.series for paper in waiting if paper.may_issue)
-    values |= {"unused": unused_series(request.db, request, series), "sent": request.form}
+    values |= {"unused": unused_series(request, series), "sent": request.form}
     return page_with_token(
         request, "ask", issuing=request.user.path == ISSUE, refusal=error, **values
     )

@@ -76,16 +76,18 @@ def enter(tx: Change, session: int, summons: Summons) -> int:
     if is_submitted(tx.connection, session):
         raise UserError("outgoing.already_submitted")
     subject = f"{SUBJECT}{session}"
-    facts = {"title": summons.session, "signer": summons.details.signer}
     if paper := _find_unnumbered(tx.connection, session):
-        operations.amend(tx, paper, **facts)
+        operations.amend(tx, paper, title=summons.session, signer=summons.details.signer)
         return paper.id
-    origin = {
+    entry: operations.EnteredPaper = {
         "subject": subject,
         "link": f"/office/sessions/{session}/convening",
         "series": SUMMONS,
+        "title": summons.session,
+        "signer": summons.details.signer,
+        "recipients": [ADDRESSEES],
     }
-    return operations.enter(tx, {**origin, **facts, "recipients": [ADDRESSEES]}, tx.by.actor)
+    return operations.enter(tx, entry, tx.by.actor)
 
 
 def _standing_editions(connection: Connection, session: int) -> list[Edition]:

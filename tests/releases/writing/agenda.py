@@ -67,7 +67,7 @@ def _plan_standing_meeting(office):
     today = today_of(office)
     registration = {"title": PROPOSAL, "kind": "normative", "submitter": "UBND tỉnh"}
     with office.change() as tx:
-        id = drafts.register(tx, registration | {"registered_on": today})
+        id = drafts.register(tx, drafts.Registration(**registration, registered_on=today))
     day = f"{today + timedelta(days=20):%d/%m/%Y}"
     form = "/office/meetings/new?body=standing%3A23"
     office.send(form, day=day, purpose="questioning", venue="Phòng 1")

@@ -18,7 +18,7 @@ from office.decisions.record.resolutions import submission
 from office.decisions.record.resolutions.store import find_resolution, store_text
 from office.decisions.record.resolutions.sync import follow
 from office.decisions.record.resolutions.text.pieces import Piece
-from office.oversight.legal_review.operations import save_finding
+from office.oversight.legal_review.operations import FindingText, save_finding
 from office.oversight.supervision.year import operations as year
 from office.oversight.supervision.year.store import load_programmes
 from office.oversight.written_questions import operations as questions
@@ -137,7 +137,7 @@ def _add_findings(office):
     """The demonstration's finding stays a draft. The issuer of a second act does not comply."""
     key = samples.add(office.office)
     with office.change() as tx:
-        id = save_finding(tx, int(key[1:]), {"reviewer": "standing", **samples.UNLAWFUL})
+        id = save_finding(tx, int(key[1:]), FindingText(reviewer="standing", **samples.UNLAWFUL))
     _issue_worded(office, f"legal-finding:{id}")
     with office.change() as tx:
         task = tx.connection.scalar(select(func.max(task_table.c.id)))

@@ -19,9 +19,7 @@ _say = partial(text, OFFICIAL)
 def owing(frozen: FrozenReport) -> str:
     """Name the pairs of body and kind of work with most overdue cases of the period."""
     owed = (
-        (count.missed, body, line.work)
-        for line in frozen.lines
-        for body, count in line.bodies.items()
+        (count.missed, body, row.work) for row in frozen.lines for body, count in row.bodies.items()
     )
     most = sorted((entry for entry in owed if entry[0]), key=lambda entry: -entry[0])[:_NAMED]
     if not most:
@@ -36,7 +34,7 @@ def owing(frozen: FrozenReport) -> str:
         for count, body, work in most
     )
     listed = sorted(
-        (overdue for line in frozen.lines for overdue in line.overdue),
+        (overdue for row in frozen.lines for overdue in row.overdue),
         key=lambda overdue: -overdue.late,
     )
     oldest = (

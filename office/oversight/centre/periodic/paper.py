@@ -51,7 +51,7 @@ def file_of(frozen: FrozenReport, kind: str) -> bytes:
 
 def bars_of(frozen: FrozenReport) -> list[tuple[str, Count, str]]:
     """Return the label, counts and share of each kind of work that had due cases."""
-    drawn = (line for line in frozen.lines if line.count.due)
+    drawn = (row for row in frozen.lines if row.count.due)
     return [
         (_say(f"centre.work_{report_row.work}"), report_row.count, _stated(report_row.count))
         for report_row in drawn
@@ -73,9 +73,7 @@ def chart_of(frozen: FrozenReport, name: str) -> bytes:
         drawn = frozen.debts[:DRAWN]
         return debts_png(caption, [debt._replace(name=_body_named(debt.name)) for debt in drawn])
     if trend := lay_out_trend(frozen.months):
-        return trend_png(
-            caption, trend, {line: _say(f"centre.line_{line}") for line in trend.lines}
-        )
+        return trend_png(caption, trend, {row: _say(f"centre.line_{row}") for row in trend.lines})
     legend = [_say(f"centre.short_{category}") for category in CLASSES]
     return shares_png(caption, bars_of(frozen), legend)
 
@@ -119,11 +117,11 @@ def _heading(frozen: FrozenReport, figure: str) -> str:
 
 def _table(frozen: FrozenReport, whole: Count) -> Table:
     # Shares of different kinds of work say nothing about each other.
-    alike = all(bool(line.count.due) == bool(line.year_before.due) for line in frozen.lines)
-    before = sum_of([line.year_before for line in frozen.lines if alike or frozen.edition == 1])
+    alike = all(bool(row.count.due) == bool(row.year_before.due) for row in frozen.lines)
+    before = sum_of([row.year_before for row in frozen.lines if alike or frozen.edition == 1])
     rows = [
-        (str(place), *_row(_say(f"centre.work_{line.work}"), line.count, line.year_before))
-        for place, line in enumerate(frozen.lines, 1)
+        (str(place), *_row(_say(f"centre.work_{row.work}"), row.count, row.year_before))
+        for place, row in enumerate(frozen.lines, 1)
     ]
     total = "", *_row(_say("periodic.sum"), whole, before)
     named = (
@@ -174,7 +172,7 @@ def _part(place: int, name: str, content: str) -> Paragraph:
 
 
 def _results(frozen: FrozenReport, whole: Count) -> str:
-    backlog = sum(line.backlog for line in frozen.lines)
+    backlog = sum(row.backlog for row in frozen.lines)
     owing = sum(debt.cases for debt in frozen.debts)
     overdue = whole.missed if frozen.by_first_deadline else owing - backlog
     figures = whole._asdict() | {"overdue": overdue}
@@ -225,7 +223,7 @@ def _comparison(frozen: FrozenReport) -> list[str]:
 
     The total is not compared, since it also moves when a kind of work is newly counted.
     """
-    each = ((line.work, compared(line.count, line.year_before)) for line in frozen.lines)
+    each = ((row.work, compared(row.count, row.year_before)) for row in frozen.lines)
     content = ", ".join(f"{_say(f'centre.noun_{work}')} {moved}" for work, moved in each if moved)
     return [_say("periodic.compared", period=frozen.year_before, each=content)] if content else []
 
@@ -257,7 +255,7 @@ def _owing(frozen: FrozenReport) -> str:
     if others := debts[len(named) :]:
         cases = _figure(sum(debt.cases for debt in others))
         sentences.append(_say("periodic.others_owe", count=len(others), cases=cases))
-    listed = (overdue for line in frozen.lines for overdue in line.overdue)
+    listed = (overdue for row in frozen.lines for overdue in row.overdue)
     oldest = max(listed, key=lambda overdue: overdue.late)
     sentences.append(_say("periodic.oldest", count=oldest.late, title=oldest.title.rstrip(".")))
     return " ".join([*sentences, _say("periodic.held_then")] if frozen.is_over else sentences)
@@ -300,20 +298,20 @@ def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
         )
         table = Table((heads[0], *_debt_heads()), ranking, (7, 57, 18, 18))
         blocks += [Paragraph(_say("periodic.sheet_debts"), Style.HEADING), table]
-    for line in (report_row for report_row in frozen.lines if report_row.overdue):
-        owed = line.count.missed if frozen.edition == 1 else sum(debt.cases for debt in line.debts)
-        listed = {"listed": len(line.overdue), "count": _figure(owed)}
-        title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
+    for row in (report_row for report_row in frozen.lines if report_row.overdue):
+        owed = row.count.missed if frozen.edition == 1 else sum(debt.cases for debt in row.debts)
+        listed = {"listed": len(row.overdue), "count": _figure(owed)}
+        title = _say("periodic.listed", work=_say(f"centre.work_{row.work}"), **listed)
         rows = tuple(
             (
                 str(place),
                 # A letter's subject is not shown, so its number in the register names it.
-                f"{overdue.title} {overdue.code}" if line.work == "letters" else overdue.title,
+                f"{overdue.title} {overdue.code}" if row.work == "letters" else overdue.title,
                 _holder(overdue),
                 format_value(overdue.due),
                 _figure(overdue.late),
             )
-            for place, overdue in enumerate(line.overdue, 1)
+            for place, overdue in enumerate(row.overdue, 1)
         )
         blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (7, 43, 26, 15, 9))]
     if blocks:
@@ -329,16 +327,16 @@ def _overdue_heads(frozen: FrozenReport) -> list[str]:
 def sheets_of(frozen: FrozenReport) -> Sheets:
     counts = [_heading(frozen, field) for field in Count._fields]
     work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
-    for line in frozen.lines:
-        name = _say(f"centre.work_{line.work}")
+    for row in frozen.lines:
+        name = _say(f"centre.work_{row.work}")
         rows: dict[str, list[list[Any]]] = {
-            "sums": [[name, *line.count, share(line.count), line.backlog]],
-            "year_before": [[name, *line.year_before, share(line.year_before)]]
-            if any(line.year_before) or frozen.edition == 1
+            "sums": [[name, *row.count, share(row.count), row.backlog]],
+            "year_before": [[name, *row.year_before, share(row.year_before)]]
+            if any(row.year_before) or frozen.edition == 1
             else [],
             "bodies": [
                 [name, _body_named(body), *count, share(count)]
-                for body, count in line.bodies.items()
+                for body, count in row.bodies.items()
             ],
             "overdue": [
                 [
@@ -349,7 +347,7 @@ def sheets_of(frozen: FrozenReport) -> Sheets:
                     overdue.due,
                     overdue.late,
                 ]
-                for overdue in line.overdue
+                for overdue in row.overdue
             ],
         }
         tables = {sheet: tables.get(sheet, []) + more for sheet, more in rows.items()}

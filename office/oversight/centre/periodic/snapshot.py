@@ -13,7 +13,7 @@ from office.council.places.tables import KINDS, StoredCommune, communes
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.text import gist
-from office.oversight.centre.case_rows import CaseLine, summarize_publicly
+from office.oversight.centre.case_rows import CaseRow, summarize_publicly
 from office.oversight.centre.figures import Figures
 from office.oversight.centre.holders import handovers_of
 from office.oversight.centre.overview import count_months
@@ -94,7 +94,7 @@ class FrozenReport(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     @property
     def total(self) -> Count:
-        return sum_of([line.count for line in self.lines])
+        return sum_of([row.count for row in self.lines])
 
     @property
     def by_first_deadline(self) -> bool:
@@ -104,12 +104,12 @@ class FrozenReport(Struct, frozen=True, kw_only=True, omit_defaults=True):
     @property
     def debts(self) -> list[Debt]:
         """Return the ranking that the text, the chart and the annex all give."""
-        return rank_debts(debt for line in self.lines for debt in line.debts)
+        return rank_debts(debt for row in self.lines for debt in row.debts)
 
     @property
     def subjects(self) -> str:
         """Name the kinds of work that were counted."""
-        has_tasks = any(line.work is Work.TASKS for line in self.lines)
+        has_tasks = any(row.work is Work.TASKS for row in self.lines)
         return text(OFFICIAL, "periodic.subjects_all" if has_tasks else "periodic.subjects_placed")
 
     @property
@@ -133,7 +133,7 @@ def take(
     """
     figures = Figures(connection, localtime(now).date(), scope)
     commune = fetch_first(connection, StoredCommune, select(communes).filter_by(id=scope.commune))
-    lines = [_line(figures, work, period) for work in figures.works]
+    rows = [_count_row(figures, work, period) for work in figures.works]
     last_month = min(Period.around(period.days[1]), Period.around(figures.today).before)
     return FrozenReport(
         period=str(period),
@@ -145,10 +145,10 @@ def take(
         is_over=period.is_over(figures.today),
         head=head,
         comment=comment,
-        lines=lines,
+        lines=rows,
         edition=EDITION,
         months=tuple(count_months(figures, last_month)),
-        revised=_find_revised(figures, period, lines),
+        revised=_find_revised(figures, period, rows),
     )
 
 
@@ -176,35 +176,33 @@ def _compare(
     counts: dict[Work, Count],
     cases: dict[Work, Cases],
 ) -> list[Difference] | None:
-    lines = [line for line in frozen.lines if line.work in counts]
+    rows = [row for row in frozen.lines if row.work in counts]
     differences = [
         difference
-        for line in lines
-        if line.cases is not None
-        for difference in explain(
-            figures, line.work, period, line.cases, cases[line.work], frozen.at
-        )
+        for row in rows
+        if row.cases is not None
+        for difference in explain(figures, row.work, period, row.cases, cases[row.work], frozen.at)
     ]
-    same = all(line.count == counts[line.work] for line in lines)
+    same = all(row.count == counts[row.work] for row in rows)
     return None if same and not differences else differences
 
 
-def _find_revised(figures: Figures, period: Period, lines: list[ReportRow]) -> Revised | None:
+def _find_revised(figures: Figures, period: Period, rows: list[ReportRow]) -> Revised | None:
     """Return the latest earlier report of this period whose figures differ, with the reasons.
 
     Reports with today's figures are skipped: preparing one twice must not lose the explanation.
     """
     query = select(reports.c.frozen).filter_by(period=str(period), scope=str(figures.scope))
     stored = figures.connection.scalars(query.order_by(reports.c.id.desc()).limit(COMPARED)).all()
-    counts = {line.work: line.count for line in lines}
-    cases = {line.work: line.cases or {} for line in lines}
+    counts = {row.work: row.count for row in rows}
+    cases = {row.work: row.cases or {} for row in rows}
     for earlier in map(decode_report, stored):
         if (differences := _compare(figures, period, earlier, counts, cases)) is not None:
             return Revised(earlier.at, earlier.code, earlier.total, differences)
     return None
 
 
-def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
+def _count_row(figures: Figures, work: Work, period: Period) -> ReportRow:
     """Count one kind of work. Its debts and its listed cases come from one selection."""
     connection, shape = figures.connection, shape_of(work, figures.today)
     count_by_body, late = figures.by_body(work, period), days_overdue(shape, figures.today)
@@ -230,16 +228,16 @@ def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
     )
 
 
-def _overdue(work: Work, period: Period, line: CaseLine, handovers: list[Handover]) -> OverdueCase:
+def _overdue(work: Work, period: Period, row: CaseRow, handovers: list[Handover]) -> OverdueCase:
     """Describe an overdue case with the hand-over that matters.
 
     That is the first one after the period, or else the last one by which it came already late.
     """
-    assert line.owed_by is not None  # it is overdue
-    while_late = [each for each in handovers if each.case == line.id and each.day > line.owed_by]
+    assert row.owed_by is not None  # it is overdue
+    while_late = [each for each in handovers if each.case == row.id and each.day > row.owed_by]
     after_period = [each for each in while_late if each.day > period.days[1]]
     handover = after_period[0] if after_period else while_late[-1] if while_late else None
-    summary = summarize_publicly(OFFICIAL, work, line)
+    summary = summarize_publicly(OFFICIAL, work, row)
     return OverdueCase(
-        summary.code, gist(summary.title), line.body, line.owed_by, line.days_overdue, handover
+        summary.code, gist(summary.title), row.body, row.owed_by, row.days_overdue, handover
     )

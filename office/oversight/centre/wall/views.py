@@ -60,7 +60,7 @@ def wall(request: PageRequest) -> Response:
 def cases(request: PageRequest) -> Response:
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
-    chosen = Selection(PageScope(request.db, request), request.query)
+    chosen = Selection(PageScope(request), request.query)
     paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
     rows = chosen.rows(paginator.offset, ROWS)
     values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}

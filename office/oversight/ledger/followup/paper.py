@@ -65,9 +65,9 @@ def full_title(paper: Official) -> str:
     return f"{say('kind')} {paper.title[0].lower()}{paper.title[1:]}"
 
 
-def _table(subject: str, rows: list[tuple[str, str, str, str]]) -> Table:
-    """Build a numbered table. `subject` names the heading of its main column."""
-    heads = tuple(say(f"head_{name}") for name in ("number", "body", subject, "due", "result"))
+def _table(column: str, rows: list[tuple[str, str, str, str]]) -> Table:
+    """Build a numbered table. `column` names the heading of its main column."""
+    heads = tuple(say(f"head_{name}") for name in ("number", "body", column, "due", "result"))
     numbered = tuple((str(number), *row) for number, row in enumerate(rows, 1))
     return Table(heads, numbered, (12, 32, 58, 26, 50))
 

@@ -14,7 +14,7 @@ from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks,
 from office.sessions.documents.compare.clauses import Place
 
 
-class MarkedPiece(Struct, frozen=True):
+class MarkedBlock(Struct, frozen=True):
     piece: Piece
     ended: bool
     changes: list[Relation]
@@ -26,7 +26,7 @@ class SectionStatus(Struct, frozen=True):
     grounds: str  # its `grounds_key`
 
 
-def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedPiece]]:
+def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedBlock]]:
     """Return each section's paragraphs and tables by its anchor."""
     return {
         section_anchor(position): list(_mark_section(act, section, position))
@@ -49,7 +49,7 @@ def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, Section
     }
 
 
-def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedPiece]:
+def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedBlock]:
     """Yield a section's pieces, each with the changes that begin at it."""
     blocks = parse_blocks("\n".join(section.paragraphs))
     pieces = [Piece(f"{position + 1}.{at + 1}", block) for at, block in enumerate(blocks)]
@@ -61,7 +61,7 @@ def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedP
         if place.article == section.article
     ]
     if not changes:
-        yield from (MarkedPiece(piece, False, []) for piece in pieces)
+        yield from (MarkedBlock(piece, False, []) for piece in pieces)
         return
     units = units_of(pieces)
     starts = {unit.place: key for key, unit in reversed(units.items())}
@@ -71,4 +71,4 @@ def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedP
         place = units[piece.key].place
         is_named = any(contains(own, place) for own, _ in changes)
         ended = is_named and act.force(place, section.annex).status in ENDED
-        yield MarkedPiece(piece, ended, list(dict.fromkeys(here)))
+        yield MarkedBlock(piece, ended, list(dict.fromkeys(here)))

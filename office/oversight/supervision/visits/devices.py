@@ -6,7 +6,7 @@ notes are still `waiting` to be sent.
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import Connection, select
 
@@ -29,13 +29,22 @@ class Holder(NamedTuple):
 
 
 def note_device(
-    connection: Connection, visit: int, person: str, device: str, **reported: Any
+    connection: Connection,
+    visit: int,
+    person: str,
+    device: str,
+    *,
+    name: str,
+    waiting: int,
+    finished: bool,
+    seen_at: int,
 ) -> None:
     """Store a device's report in place of its last, and forget the person's oldest devices."""
     id = f"{visit}/{person}/{device}"
     query = select(devices.c.id).filter_by(visit=visit, person=person).where(devices.c.id != id)
     old = connection.scalars(query.order_by(devices.c.seen_at.desc()).offset(DEVICES - 1)).all()
     connection.execute(devices.delete().where(devices.c.id.in_([id, *old])))
+    reported = {"name": name, "waiting": waiting, "finished": finished, "seen_at": seen_at}
     connection.execute(devices.insert().values(id=id, visit=visit, person=person, **reported))
 
 

@@ -31,7 +31,7 @@ from office.oversight.supervision.visits.store import (
     Visit,
     load_visit,
     people_on,
-    with_subject,
+    select_visits,
 )
 from office.oversight.supervision.visits.tables import visits
 
@@ -114,7 +114,7 @@ def _tell_if_off_or_on(which: ColumnElement[bool], tx: Change) -> None:
     A host that was told on paper must be told in the same way.
     """
     ahead = visits.c.day >= localtime(tx.now).date(), visits.c.closed_at.is_(None)
-    for visit in fetch_all(tx.connection, Visit, with_subject().where(which, *ahead)):
+    for visit in fetch_all(tx.connection, Visit, select_visits().where(which, *ahead)):
         misled = "people" if visit.state == State.CANCELLED else "off"
         for audience in (name for name, told in visit.told.items() if told.get(misled)):
             notify_audience(tx, load_visit(tx.connection, visit.id), audience)

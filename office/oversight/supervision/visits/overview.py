@@ -71,7 +71,7 @@ class Overview(Struct, frozen=True):
 
 
 def overview(request: PageRequest, supervision: int) -> Overview:
-    query = store.with_subject().where(visits.c.supervision == supervision)
+    query = store.select_visits().where(visits.c.supervision == supervision)
     loaded = fetch_all(
         request.db, Visit, query.order_by(visits.c.day, visits.c.departure, visits.c.id)
     )

@@ -108,15 +108,17 @@ def device(request: PageRequest) -> Response:
     visit, device_key = _get_writable_visit(request), request.form.get("device", "")
     if not _KEY.fullmatch(device_key):
         raise UserError("doors.form_expired")
-    reported = {
-        "waiting": parse_id(request.form.get("waiting", "")),
-        "name": _name(request),
-        "seen_at": request.now,
-    }
-    finished = bool(request.form.get("finished"))
+    waiting, name = parse_id(request.form.get("waiting", "")), _name(request)
     with write(request.site.office) as connection:
         note_device(
-            connection, visit.id, request.session.person, device_key, finished=finished, **reported
+            connection,
+            visit.id,
+            request.session.person,
+            device_key,
+            name=name,
+            waiting=waiting,
+            finished=bool(request.form.get("finished")),
+            seen_at=request.now,
         )
     return json_response({})
 

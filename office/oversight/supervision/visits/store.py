@@ -39,14 +39,14 @@ class Visit(FieldVisit, frozen=True):
     basis: str
 
 
-def with_subject() -> Select[Any]:
+def select_visits() -> Select[Any]:
     stored = (column for column in visits.c if column is not visits.c.state)
     columns = *stored, PRESENT_STATE.label("state"), supervisions.c.title, supervisions.c.basis
     return select(*columns).join_from(visits, supervisions)
 
 
 def load_visit(connection: Connection, id: int) -> Visit:
-    return or_404(fetch_first(connection, Visit, with_subject().where(visits.c.id == id)))
+    return or_404(fetch_first(connection, Visit, select_visits().where(visits.c.id == id)))
 
 
 def get_visit(connection: Connection, request: PageRequest) -> Visit:

@@ -30,7 +30,7 @@ class _OwnedVisit(Visit, frozen=True):
 @cached_sql
 def _unsigned_near(day: date) -> Select[Any]:
     """Select the visits of the last and the coming weeks whose record is not signed."""
-    near = store.with_subject().where(visits.c.day.between(day - BACK, day + AHEAD))
+    near = store.select_visits().where(visits.c.day.between(day - BACK, day + AHEAD))
     near = near.where(visits.c.state != State.SIGNED, in_workspace(supervisions)).add_columns(
         supervisions.c.owner
     )

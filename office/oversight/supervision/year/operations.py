@@ -1,12 +1,11 @@
 """Decides on proposals, and carries an adopted round over to the supervisions.
 
-Only a thematic line gets a supervision of its own.
+Only a thematic activity gets a supervision of its own.
 """
 
 import re
-from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import Connection, select
 
@@ -30,7 +29,7 @@ from office.oversight.supervision.permissions import delegation_of
 from office.oversight.supervision.rules import COUNCIL, DELEGATE
 from office.oversight.supervision.tables import Supervision, supervisions
 from office.oversight.supervision.year import store
-from office.oversight.supervision.year.rules import THEMATIC, Action, Line, State
+from office.oversight.supervision.year.rules import THEMATIC, Action, Activity, State
 from office.oversight.supervision.year.store import Programme
 from office.oversight.supervision.year.tables import (
     ProgrammeDecision,
@@ -44,6 +43,34 @@ from office.papers.paperwork.drafts import say
 from office.planning.agenda.links import forget_links, item_column
 
 MOST_UNDECIDED = 50  # of one person, in one programme
+
+
+class ProposalColumns(TypedDict, total=False):
+    action: str
+    state: str
+    round: int | None
+    target: int
+    supervision: int
+    proposer: str
+    person: str
+    received_on: date
+    activity: str
+    title: str
+    scope: str
+    reason: str
+    bodies: str
+    kind: str
+    overseer: str
+    unit: int | None
+    first_day: date
+    last_day: date
+
+
+class DecisionColumns(TypedDict, total=False):
+    notation: str
+    day: date | None
+    outgoing: int | None
+    filed: str
 
 
 def is_locked(connection: Connection, programme: Programme) -> bool:
@@ -61,7 +88,7 @@ def check_unlocked(connection: Connection, programme: Programme) -> None:
         raise UserError("year.locked")
 
 
-def propose(tx: Change, programme: Programme, **values: Any) -> int:
+def propose(tx: Change, programme: Programme, **values: Unpack[ProposalColumns]) -> int:
     if sum(proposal.owner == tx.by.actor for proposal in programme.undecided) >= MOST_UNDECIDED:
         raise UserError("year.too_many", count=MOST_UNDECIDED)
     usual = {
@@ -73,22 +100,40 @@ def propose(tx: Change, programme: Programme, **values: Any) -> int:
         "owner": tx.by.actor,
         "received_on": localtime(tx.now).date(),
     }
-    return int(tx.insert(proposals, **empty_text_values(proposals) | usual | values))
+    return int(tx.insert(proposals, **{**empty_text_values(proposals), **usual, **values}))
 
 
-def change_line(tx: Change, programme: Programme, line: Line, **values: Any) -> int:
-    """Propose to move or drop an adopted line in the next round, and return the proposal's id.
+def change_activity(
+    tx: Change,
+    programme: Programme,
+    activity: Activity,
+    *,
+    action: str,
+    first_day: date,
+    last_day: date,
+    reason: str,
+) -> int:
+    """Propose to move or drop an adopted activity in the next round, and return the proposal's id.
 
-    The proposal is accepted at once, and replaces any earlier one for that line in this round.
+    The proposal is accepted at once, and replaces any earlier one for that activity in this round.
     """
     check_unlocked(tx.connection, programme)
     if not programme.round:
         raise UserError("year.adopt_first")
     for earlier in programme.pending:
-        if earlier.target == line.proposal.id:
+        if earlier.target == activity.proposal.id:
             tx.delete(proposals, earlier.id)
-    same = {"target": line.proposal.id, "first_day": line.first_day, "last_day": line.last_day}
-    return propose(tx, programme, **same | values, state=State.ACCEPTED, round=programme.round)
+    return propose(
+        tx,
+        programme,
+        target=activity.proposal.id,
+        action=action,
+        first_day=first_day,
+        last_day=last_day,
+        reason=reason,
+        state=State.ACCEPTED,
+        round=programme.round,
+    )
 
 
 def accept(tx: Change, programme: Programme, proposal: ProgrammeProposal) -> None:
@@ -96,7 +141,9 @@ def accept(tx: Change, programme: Programme, proposal: ProgrammeProposal) -> Non
     check_unlocked(tx.connection, programme)
     tx.update(proposals, proposal.id, state=State.ACCEPTED, round=programme.round, remark="")
     if programme.body.kind == DELEGATE:
-        _sync_supervision(tx, Line(proposal, proposal.first_day, proposal.last_day), tx.by.actor)
+        _sync_supervision(
+            tx, Activity(proposal, proposal.first_day, proposal.last_day), tx.by.actor
+        )
 
 
 def set_aside(
@@ -115,12 +162,14 @@ def set_aside(
         _close(tx, proposal.supervision, remark or say("year.state_withdrawn"))
 
 
-def set_decision(tx: Change, programme: Programme, number: int, **values: Any) -> None:
+def set_decision(
+    tx: Change, programme: Programme, number: int, **values: Unpack[DecisionColumns]
+) -> None:
     if decision := programme.decisions.get(number):
         tx.update(decisions, decision.id, **values)
     else:
         own = {"year": programme.year, "programme": programme.body.key, "round": number}
-        tx.insert(decisions, **{"notation": ""} | values, **own)
+        tx.insert(decisions, **{"notation": "", **values, **own})
 
 
 def adopt(
@@ -135,10 +184,10 @@ def adopt(
     set_decision(
         tx, programme, number, notation=notation, day=day, outgoing=paper.id if paper else None
     )
-    lines = store.load_programmes(tx.connection, programme.year)[programme.body.key].lines
+    activities = store.load_programmes(tx.connection, programme.year)[programme.body.key].lines
     for proposal in programme.in_round(number):
-        if line := lines.get(proposal.target or proposal.id):
-            _sync_supervision(tx, line, paper.owner if paper else tx.by.actor)
+        if activity := activities.get(proposal.target or proposal.id):
+            _sync_supervision(tx, activity, paper.owner if paper else tx.by.actor)
 
 
 def take_back(tx: Change, decision: ProgrammeDecision) -> None:
@@ -154,13 +203,13 @@ def take_back(tx: Change, decision: ProgrammeDecision) -> None:
         id = proposal.supervision
         if id and (decision.round or not _has_begun(tx.connection, id)):
             _close(tx, id, say("year.why_annulled", number=decision.notation))
-        elif not id and (line := programme.line_changed_by(proposal)):
-            _sync_supervision(tx, line, tx.by.actor)
+        elif not id and (activity := programme.activity_changed_by(proposal)):
+            _sync_supervision(tx, activity, tx.by.actor)
 
 
-def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
-    """Open, move, close or reopen a line's supervision, so that it agrees with the line."""
-    proposal = line.proposal
+def _sync_supervision(tx: Change, activity: Activity, owner: str) -> None:
+    """Open, move, close or reopen an activity's supervision, to agree with the activity."""
+    proposal = activity.proposal
     if proposal.activity != THEMATIC:
         return
     id = (
@@ -170,8 +219,8 @@ def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
     )
     if id != proposal.supervision:
         tx.update(proposals, proposal.id, supervision=id)
-    if line.dropped:
-        _close(tx, id, line.dropped)
+    if activity.dropped:
+        _close(tx, id, activity.dropped)
         return
     current = supervision_store.load_supervision(tx.connection, id)
     if current.closed_on:
@@ -179,16 +228,16 @@ def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
             return
         tx.update(supervisions, id, closed_on=None, remark="")
         hooks.ask_again(tx, id, current.remark)
-    values = {"first_day": line.first_day, "last_day": line.last_day}
-    if current.report_due and not line.first_day <= current.report_due <= line.last_day:
-        values["report_due"] = line.last_day
+    values = {"first_day": activity.first_day, "last_day": activity.last_day}
+    if current.report_due and not activity.first_day <= current.report_due <= activity.last_day:
+        values["report_due"] = activity.last_day
     tx.update(supervisions, id, **values)
 
 
 def _entered_already(connection: Connection, proposal: ProgrammeProposal) -> int | None:
     """Return the id of the same body's supervision with that title and year, or None.
 
-    One that already belongs to a line does not count.
+    One that already belongs to an activity does not count.
     """
     taken = select(proposals.c.supervision).where(proposals.c.supervision.is_not(None))
     query = select(supervisions).filter_by(kind=proposal.kind, overseer=proposal.overseer)
@@ -210,13 +259,13 @@ def _open_supervision(tx: Change, proposal: ProgrammeProposal, owner: str) -> in
     return id
 
 
-def correct_supervision(tx: Change, proposal: ProgrammeProposal, values: Mapping[str, Any]) -> None:
+def correct_supervision(tx: Change, proposal: ProgrammeProposal) -> None:
     """Correct the supervision that an annulled paper opened, unless it has papers by now."""
     id = proposal.supervision
     if id and not _has_papers(tx.connection, id):
         copied = ("title", "scope", "kind", "overseer", "unit")
-        tx.update(supervisions, id, **{name: values[name] for name in copied})
-        set_bodies(tx, id, names_in(values["bodies"]))
+        tx.update(supervisions, id, **{name: getattr(proposal, name) for name in copied})
+        set_bodies(tx, id, names_in(proposal.bodies))
 
 
 def _has_begun(connection: Connection, id: int) -> bool:
@@ -231,7 +280,7 @@ def _has_papers(connection: Connection, id: int) -> bool:
 
 
 def _close(tx: Change, id: int, reason: str) -> None:
-    """Close the supervision of a dropped line, and cancel the reports that it is owed."""
+    """Close the supervision of a dropped activity, and cancel the reports that it is owed."""
     hooks.close(tx, id, say("year.why_dropped", reason=reason))
 
 

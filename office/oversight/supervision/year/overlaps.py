@@ -65,8 +65,8 @@ class Plans:
         return found
 
     def for_proposal(self, programme: Programme, proposal: ProgrammeProposal) -> list[Overlap]:
-        line = programme.line_changed_by(proposal)
-        added = line.proposal if line else proposal
+        activity = programme.activity_changed_by(proposal)
+        added = activity.proposal if activity else proposal
         if added.activity != THEMATIC or proposal.action == Action.DROP:
             return []
         period = Period(proposal.first_day, proposal.last_day)
@@ -74,7 +74,7 @@ class Plans:
         return self._compare(plan, proposal.received_on)
 
     def _compare(self, plan: Plan, proposed_on: date) -> list[Overlap]:
-        """Return the plans that repeat this one's subject, then those that clash with it."""
+        """Return the plans that repeat this one's topic, then those that clash with it."""
         repeats, clashes = [], []
         since = rules.months_before(proposed_on, rules.REPEAT_MONTHS)
         own = set(map(normalize_text, plan.bodies))
@@ -83,7 +83,7 @@ class Plans:
                 continue
             first, last = map(format_value, other.period)
             values = {"by": other.overseer, "first": first, "last": last}
-            if rules.same_subject(plan.title, other.title):
+            if rules.same_topic(plan.title, other.title):
                 words = text(self._language, "year.repeats", **values)
                 repeats.append(Overlap(words, other.title, other.path))
             shared = [name for name in other.bodies if normalize_text(name) in own]

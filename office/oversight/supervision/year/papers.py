@@ -13,7 +13,7 @@ from office.oversight.supervision.dossier import overseer_of
 from office.oversight.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.oversight.supervision.year import store
 from office.oversight.supervision.year.dates import regular_openings
-from office.oversight.supervision.year.rules import Action, Line, State, adopting_session
+from office.oversight.supervision.year.rules import Action, Activity, State, adopting_session
 from office.oversight.supervision.year.store import Programme
 from office.oversight.supervision.year.tables import ProgrammeProposal
 from office.papers.outgoing.series import LETTER, OFFICE
@@ -147,7 +147,7 @@ def programme_paper(request: PageRequest, key: str) -> PaperDraft | None:
     )
 
 
-def _plan_row(line: Line) -> tuple[str, ...]:
+def _plan_row(line: Activity) -> tuple[str, ...]:
     """Return a line's cells in the plan: activity and title, scope, bodies, who leads, days."""
     proposal = line.proposal
     subject = ": ".join((say(f"year.activity_{proposal.activity}"), proposal.title))

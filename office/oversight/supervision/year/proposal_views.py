@@ -27,7 +27,7 @@ from office.oversight.supervision.tables import supervisions
 from office.oversight.supervision.year import operations, store
 from office.oversight.supervision.year.dates import LegalDays
 from office.oversight.supervision.year.forms import ChangeForm, ProposalForm
-from office.oversight.supervision.year.rules import Action, Line, State
+from office.oversight.supervision.year.rules import Action, Activity, State
 from office.oversight.supervision.year.store import Programme
 from office.oversight.supervision.year.tables import ProgrammeProposal, proposals
 
@@ -84,7 +84,9 @@ def edit(request: PageRequest) -> Response:
         if proposal.state == State.ACCEPTED:
             operations.check_unlocked(tx.connection, programme)
         tx.update(proposals, proposal.id, programme=key, **values)
-        operations.correct_supervision(tx, proposal, values)
+        operations.correct_supervision(
+            tx, get_or_404(tx.connection, ProgrammeProposal, proposal.id)
+        )
         return proposal.id
 
     if id := save_form(request, build_form, save):
@@ -137,7 +139,7 @@ def _office_form(
 
 
 def _lead(connection: Connection, form: ProposalForm, programme: str) -> dict[str, Any]:
-    """Return the columns that name who carries out a line: the chosen body, or else its own."""
+    """Return the columns that name who carries out an activity: the chosen body, or its own."""
     if "delegate" in form:
         key = form.delegate.data
         return _delegate_columns(overseers.delegate_in(key), form.delegate.format(key))
@@ -149,11 +151,11 @@ def _delegate_columns(person: str, title: str) -> dict[str, Any]:
 
 
 def change(request: PageRequest) -> Response:
-    def load(connection: Connection) -> tuple[Programme, Line]:
+    def load(connection: Connection) -> tuple[Programme, Activity]:
         programme = store.get_programme(connection, request)
-        line = programme.lines.get(parse_id(request.path["id"]))
+        activity = programme.lines.get(parse_id(request.path["id"]))
         keeps = programme.kept_by(actor_of(request)) and programme.body.kind != DELEGATE
-        return programme, or_404(line if keeps and line and not line.dropped else None)
+        return programme, or_404(activity if keeps and activity and not activity.dropped else None)
 
     def build_form(connection: Connection) -> ChangeForm:
         stored = None if request.form else load(connection)[1]._asdict()
@@ -162,12 +164,12 @@ def change(request: PageRequest) -> Response:
     def save(tx: Change, form: ChangeForm) -> int:
         typed = form.data
         action = typed.pop("change")  # a field named `action` would hide its form's address
-        return operations.change_line(tx, *load(tx.connection), action=action, **typed)
+        return operations.change_activity(tx, *load(tx.connection), action=action, **typed)
 
-    (programme, line), form = load(request.db), build_form(request.db)
+    (programme, activity), form = load(request.db), build_form(request.db)
     if id := save_form(request, build_form, save):
         return request.redirect(f"{programme.path}#proposal-{id}")
-    values = {"programme": programme, "act": "year.change", "about": line.proposal.title}
+    values = {"programme": programme, "act": "year.change", "about": activity.proposal.title}
     return render_form(request, form, "year/form.html", **values)
 
 

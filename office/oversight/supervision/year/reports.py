@@ -30,11 +30,11 @@ from office.oversight.supervision.rules import (
 from office.oversight.supervision.store import bodies_of, papers_of
 from office.oversight.supervision.tables import Supervision, papers, supervisions
 from office.oversight.supervision.visits.rules import State as VisitState
-from office.oversight.supervision.visits.store import Visit, with_subject
+from office.oversight.supervision.visits.store import Visit, select_visits
 from office.oversight.supervision.visits.tables import PRESENT_STATE, visits
 from office.oversight.supervision.year import activity, store
 from office.oversight.supervision.year.papers import describe_change, parent_of, span, table
-from office.oversight.supervision.year.rules import Line, Period, month_of, year_of
+from office.oversight.supervision.year.rules import Activity, Period, month_of, year_of
 from office.oversight.supervision.year.store import Programme
 from office.papers.outgoing.operations import State as PaperState
 from office.papers.outgoing.operations import active_edition
@@ -50,13 +50,12 @@ class ReportWriter:
 
     def __init__(
         self,
-        connection: Connection,
         request: PageRequest,
         programme: Programme,
         *,
         all_names: bool = False,
     ) -> None:
-        self._connection, self._request, self._programme = connection, request, programme
+        self._connection, self._request, self._programme = request.db, request, programme
         self._body, self._all_names = programme.body, all_names
 
     def of_period(self, month: int) -> Iterator[str]:
@@ -122,7 +121,7 @@ class ReportWriter:
             for proposal in programme.in_round(number):
                 yield f"{programme.citation('vi', number)}: {describe_change(programme, proposal)}"
 
-    def _outcome(self, line: Line, period: Period) -> str:
+    def _outcome(self, line: Activity, period: Period) -> str:
         """Say what became of a planned activity: dropped, its last paper, or kept elsewhere."""
         if line.dropped:
             return say("year.dropped")
@@ -177,7 +176,7 @@ class ReportWriter:
 
     def _visits(self, period: Period) -> Iterator[tuple[str, ...]]:
         query = (
-            with_subject()
+            select_visits()
             .where(in_workspace(supervisions), activity.carried_out_by(self._body, period))
             .where(visits.c.day.between(*period), PRESENT_STATE != VisitState.CANCELLED)
         )
@@ -242,9 +241,9 @@ def report_paper(request: PageRequest, key: str) -> PaperDraft | None:
     subject = programme.subject("supervision_report", month)
     if not (keeps or _is_issued(request.db, subject)):
         return None
-    lines = list(ReportWriter(request.db, request, programme).of_period(month))
+    lines = list(ReportWriter(request, programme).of_period(month))
     # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
-    former = ReportWriter(request.db, request, programme, all_names=True).of_period(month)
+    former = ReportWriter(request, programme, all_names=True).of_period(month)
     former_lines = list(former) if stored_text(request.db, subject) != StoredText() else []
     body = programme.body
     to = [say("year.paper_to_standing")] if body.unit else []
@@ -278,7 +277,7 @@ def coordination_paper(request: PageRequest, key: str) -> PaperDraft | None:
     keeps = programme.kept_by(actor_of(request))
     if not (keeps or _is_issued(request.db, programme.subject("coordination", 0))):
         return None
-    facts = "\n".join(ReportWriter(request.db, request, programme).of_coordination())
+    facts = "\n".join(ReportWriter(request, programme).of_coordination())
     return PaperDraft(
         type="report",
         title=say("year.heading_coordination", year=programme.year),

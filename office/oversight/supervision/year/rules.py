@@ -20,8 +20,8 @@ ACTIVITIES = (THEMATIC, "reports", "questioning", "hearing", "documents", "petit
 DECEMBER_DAYS = {"committee": 20, "delegate": 30}
 RETURN_DAY = 25
 REPEAT_MONTHS, NEW_LAW_MONTHS = 24, 12  # Article 39
-SAME_SUBJECT = 0.55
-# Nearly every subject is wrapped in these words.
+SAME_TOPIC = 0.55
+# Nearly every topic is wrapped in these words.
 _USUAL_WORDS = re.compile(
     r"\b(giam sat|chuyen de|(viec|tinh hinh|ket qua|cong tac)( (thuc hien|chap hanh|thi hanh))?"
     r"|thuc hien|chinh sach|(quy dinh (cua )?)?phap luat|quan ly( nha nuoc)?|su dung"
@@ -42,8 +42,8 @@ class Action(StrEnum):
     DROP = auto()
 
 
-class Line(NamedTuple):
-    """A line of an adopted programme. `dropped` is the reason why it no longer counts."""
+class Activity(NamedTuple):
+    """An activity of an adopted programme. `dropped` is the reason why it no longer counts."""
 
     proposal: ProgrammeProposal
     first_day: date
@@ -56,18 +56,20 @@ class Period(NamedTuple):
     last: date
 
 
-def lines_of(proposals: Iterable[ProgrammeProposal], adopted: Collection[int]) -> dict[int, Line]:
-    """Apply the adopted rounds in their order. Return the lines by their proposals' ids."""
+def activities_of(
+    proposals: Iterable[ProgrammeProposal], adopted: Collection[int]
+) -> dict[int, Activity]:
+    """Apply the adopted rounds in their order. Return the activities by their proposals' ids."""
     counted = (proposal for proposal in proposals if proposal.round in adopted)
-    lines: dict[int, Line] = {}
+    activities: dict[int, Activity] = {}
     for proposal in sorted(counted, key=lambda proposal: (proposal.round, proposal.id)):
         if proposal.action == Action.ADD:
-            lines[proposal.id] = Line(proposal, proposal.first_day, proposal.last_day)
-        elif proposal.target is not None and (line := lines.get(proposal.target)):
-            moved = line._replace(first_day=proposal.first_day, last_day=proposal.last_day)
-            dropped = line._replace(dropped=proposal.reason)
-            lines[proposal.target] = moved if proposal.action == Action.MOVE else dropped
-    return lines
+            activities[proposal.id] = Activity(proposal, proposal.first_day, proposal.last_day)
+        elif proposal.target is not None and (activity := activities.get(proposal.target)):
+            moved = activity._replace(first_day=proposal.first_day, last_day=proposal.last_day)
+            dropped = activity._replace(dropped=proposal.reason)
+            activities[proposal.target] = moved if proposal.action == Action.MOVE else dropped
+    return activities
 
 
 def open_round(adopted: Collection[int]) -> int:
@@ -108,16 +110,16 @@ def coincide(first: Period, other: Period) -> bool:
     return first.first <= other.last and other.first <= first.last
 
 
-def same_subject(first: str, other: str) -> bool:
-    """Return whether two titles name the same subject.
+def same_topic(first: str, other: str) -> bool:
+    """Return whether two titles name the same topic.
 
     One shared word is not enough, unless it is all that one of them says.
     """
-    one, two = _subject(first), _subject(other)
+    one, two = _topic(first), _topic(other)
     needed = min(2, len(one.weights), len(two.weights))
-    return len(common_terms(one, two)) >= needed and word_cosine(one, two) >= SAME_SUBJECT
+    return len(common_terms(one, two)) >= needed and word_cosine(one, two) >= SAME_TOPIC
 
 
-def _subject(title: str) -> Wording:
+def _topic(title: str) -> Wording:
     """Return the words of a title without those that nearly every title has."""
     return analyze_text(_USUAL_WORDS.sub(",", normalize_text(title)))

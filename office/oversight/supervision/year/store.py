@@ -20,7 +20,7 @@ from office.kit.tabular.cells import format_value
 from office.oversight.supervision.permissions import KEEP, PATH
 from office.oversight.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.oversight.supervision.year import rules
-from office.oversight.supervision.year.rules import Line, State
+from office.oversight.supervision.year.rules import Activity, State
 from office.oversight.supervision.year.tables import (
     ProgrammeDecision,
     ProgrammeProposal,
@@ -77,13 +77,13 @@ class Programme:
         return rules.open_round(self.adopted)
 
     @cached_property
-    def lines(self) -> dict[int, Line]:
-        """The programme's present lines, by their proposals' ids.
+    def lines(self) -> dict[int, Activity]:
+        """The programme's present activities, by their proposals' ids.
 
         A single delegate's count once they are accepted, without a paper that adopts them.
         """
         rounds = (0,) if self.body.kind == DELEGATE else self.adopted
-        return rules.lines_of(self.proposals, rounds)
+        return rules.activities_of(self.proposals, rounds)
 
     @property
     def pending(self) -> list[ProgrammeProposal]:
@@ -97,8 +97,8 @@ class Programme:
     def in_round(self, number: int) -> list[ProgrammeProposal]:
         return [proposal for proposal in self.proposals if proposal.round == number]
 
-    def line_changed_by(self, proposal: ProgrammeProposal) -> Line | None:
-        """Return the adopted line that a proposal moves or drops, if there is one."""
+    def activity_changed_by(self, proposal: ProgrammeProposal) -> Activity | None:
+        """Return the adopted activity that a proposal moves or drops, if there is one."""
         return None if proposal.target is None else self.lines.get(proposal.target)
 
     def is_for_council(self, number: int) -> bool:

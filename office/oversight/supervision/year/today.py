@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.auth.posts import PostRole
 from hub.catalogue import text
@@ -29,7 +29,7 @@ def today(request: PageRequest) -> list[Todo]:
     units = {post.unit for post in request.user.posts() if post.role in HEADS}
     if not (units or request.user.may(OFFICE)):
         return []
-    duties = Duties(request.db, request, units)
+    duties = Duties(request, units)
     return [
         *duties.programmes(),
         *duties.returns(),
@@ -42,8 +42,8 @@ def today(request: PageRequest) -> list[Todo]:
 class Duties:
     """Works out one user's to-dos. `units` are the committees and groups that they head."""
 
-    def __init__(self, connection: Connection, request: PageRequest, units: set[int]) -> None:
-        self._connection, self._request, self._units = connection, request, units
+    def __init__(self, request: PageRequest, units: set[int]) -> None:
+        self._connection, self._request, self._units = request.db, request, units
         self._today, self._language = request.today, request.user.language
 
     def _load(self, year: int) -> tuple[list[Programme], LegalDays]:

@@ -104,13 +104,13 @@ class _Characters:
 
     def _split(self, data: bytes, held: int) -> tuple[bytes, bytes]:
         """Return what is mended, and the last bytes, in which markup may be cut in two."""
-        pieces, done, safe = [], 0, len(data) - held
+        fragments, done, safe = [], 0, len(data) - held
         for match in _MARKUP.finditer(data):
             if match.start() >= safe:
                 break
-            pieces += [data[done : match.start()], self._markup(match[0])]
+            fragments += [data[done : match.start()], self._markup(match[0])]
             done = match.end()
-        return b"".join([*pieces, data[done : max(done, safe)]]), data[max(done, safe) :]
+        return b"".join([*fragments, data[done : max(done, safe)]]), data[max(done, safe) :]
 
     def _markup(self, markup: bytes) -> bytes:
         self._met += 1

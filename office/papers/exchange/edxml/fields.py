@@ -1,5 +1,4 @@
-"""Reads the fields of an edXML message from its XML tree, and keeps the elements it does not know.
-"""
+"""Reads the fields of an edXML message from its XML tree, and keeps unknown elements."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any

@@ -1,4 +1,4 @@
-"""The bytes of attachments, decoded piece by piece into files or memory."""
+"""The bytes of attachments, decoded chunk by chunk into files or memory."""
 
 import binascii
 import re
@@ -26,7 +26,7 @@ class Payload:
         self.size += self.file.write(chunk)
 
     def decode(self, text: str) -> None:
-        """Decode the next piece of base64. A fault sets `broken` instead of raising."""
+        """Decode the next chunk of base64. A fault sets `broken` instead of raising."""
         given = self._rest + "".join(text.split())
         letters = given if self.size else _DATA_URI.sub("", given, count=1)
         letters = letters.replace("-", "+").replace("_", "/")

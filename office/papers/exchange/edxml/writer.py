@@ -29,13 +29,13 @@ def write(message: Message, target: IO[bytes], *, limit: int = LIMIT) -> None:
     files = message.attachments if isinstance(message, Document) else ()
     frame = f"{DECLARATION}{tostring(root, 'unicode', short_empty_elements=False)}\n".encode()
     require_within(len(frame) - len(files) + sum(map(_encoded_size, files)), limit)
-    first, *pieces = frame.split(GAP.encode())
+    first, *fragments = frame.split(GAP.encode())
     target.write(first)
-    for attachment, piece in zip(files, pieces, strict=True):
+    for attachment, fragment in zip(files, fragments, strict=True):
         with attachment.open() as file:
             while chunk := file.read(CHUNK):
                 target.write(b64encode(chunk))
-        target.write(piece)
+        target.write(fragment)
 
 
 def serialize_message(message: Message) -> bytes:

@@ -92,15 +92,15 @@ class Answer(Fields):
         data = self.value("data")
         if not isinstance(data, str) or not data or data.isspace():
             raise ValueError("no package")
-        pieces = (data[start : start + CHUNK].encode() for start in range(0, len(data), CHUNK))
-        return pieces if XML_START.match(data) else _decode_base64(pieces)
+        chunks = (data[start : start + CHUNK].encode() for start in range(0, len(data), CHUNK))
+        return chunks if XML_START.match(data) else _decode_base64(chunks)
 
 
-def _decode_base64(pieces: Iterable[bytes]) -> Iterator[bytes]:
+def _decode_base64(chunks: Iterable[bytes]) -> Iterator[bytes]:
     """Accept wrapped lines, the URL-safe alphabet and missing padding."""
     rest = b""
-    for piece in pieces:
-        rest += b"".join(piece.split()).translate(_FROM_URL_SAFE)
+    for chunk in chunks:
+        rest += b"".join(chunk.split()).translate(_FROM_URL_SAFE)
         whole = len(rest) - len(rest) % 4
         yield b64decode(rest[:whole], validate=True)
         rest = rest[whole:]

@@ -1,4 +1,8 @@
-"""All that needs pyHanko or draws. Only child processes and commands import it."""
+"""All that needs pyHanko or draws. Only child processes and commands import it.
+
+A PDF's *revision* is one update appended to it. *Proofs* are the authorities' answers that a
+certificate is not revoked.
+"""
 
 import logging
 

@@ -15,10 +15,10 @@ pytestmark = [pytest.mark.slow, pytest.mark.both_databases]
 
 
 def from_document(shop, assignee: str) -> Origin:
-    paper = {"arrived": shop.today, "sender": "Sở", "title": "Về kho", "assignee": assignee}
-    blank = ("notation", "urgency", "secrecy", "note", "handler", "instruction", "outcome")
+    paper = book.ReceivedPaper(arrived=shop.today, sender="Sở", title="Về kho")
     with shop.change() as tx:
-        id = book.enter(tx, dict.fromkeys(blank, "") | paper | {"dated": None}, "thuky")
+        id = book.enter(tx, paper, "thuky")
+        book.amend(tx, book.read_paper(tx.connection, id), assignee=assignee)
     return Origin(source="document", subject=f"document:{id}", source_title="Văn bản đến")
 
 

@@ -211,7 +211,9 @@ def test_an_incoming_paper_keeps_its_first_deadline(street, year):
     paper = {"sender": "Sở", "title": "Ngân sách", "arrived": street.today}
     with street.change() as tx:
         days = (street.today + DAY,) * 3 + (None,)
-        good, moved, _, _ = (book.enter(tx, paper | {"due": it}, "thuky") for it in days)
+        good, moved, _, _ = (
+            book.enter(tx, book.ReceivedPaper(**paper, due=it), "thuky") for it in days
+        )
     amend(good, state="done", outcome="Đã trả lời")
     assert counted(street, Work.INCOMING, year) == Count(3, 1, 1, waiting=2)
     street.pass_days(3)

@@ -15,9 +15,9 @@ from office.oversight.proceedings.appraisals import AppraisalTarget, set_target
 from office.oversight.proceedings.papers import Kind, MeetingPaperKey
 from office.oversight.proceedings.wording import (
     TOPICS,
-    Line,
+    Fragment,
     Writer,
-    printed_lines,
+    printed_fragments,
     say,
     with_terms,
 )
@@ -104,11 +104,14 @@ def test_an_appraisal_cites_its_submission_and_prints_no_empty_heading(clerk, of
 def test_an_appraisal_prints_only_the_topics_that_were_written():
     def printed(*opinions, **written):
         keys = ["part_opinions", *(key for topic in TOPICS for key in (f"topic_{topic}", topic))]
-        lines = [Line(key, written.get(key, "") if key in TOPICS else say(key)) for key in keys]
+        lines = [Fragment(key, written.get(key, "") if key in TOPICS else say(key)) for key in keys]
         if opinions:
-            lines += [Line("topic_details", say("topic_details")), Line("opinion:1", *opinions)]
-        lines.append(Line("part_proposals", say("part_proposals")))
-        return [line.text for line in printed_lines(lines)][1:-1]
+            lines += [
+                Fragment("topic_details", say("topic_details")),
+                Fragment("opinion:1", *opinions),
+            ]
+        lines.append(Fragment("part_proposals", say("part_proposals")))
+        return [line.text for line in printed_fragments(lines)][1:-1]
 
     assert printed() == ["Không có ý kiến riêng về nội dung này."]
     assert printed("- Cần rà soát.") == ["- Cần rà soát."]

@@ -180,10 +180,10 @@ def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(
 def two_papers(shop):
     with shop.change() as tx:
         paper = {"sender": "Sở Tài chính", "title": "Về kho đạn", "arrived": shop.today}
-        first, _ = (book.enter(tx, book.BLANK | paper | {"due": None}, CLERK) for _ in range(2))
+        first, _ = (book.enter(tx, book.ReceivedPaper(**paper), CLERK) for _ in range(2))
         row = book.read_paper(tx.connection, first)
         order = {"assignee": CLERK, "handler": "Chị Lan", "due": shop.today + 3 * DAY}
-        assign(tx, row, order | {"instruction": "Dự thảo trả lời."})
+        assign(tx, row, **order, instruction="Dự thảo trả lời.")
     return order
 
 

@@ -148,7 +148,7 @@ def conclusion(shop, notation, *demands):
 def incoming_paper(shop):
     paper = {"sender": "Bộ Y tế", "title": "Giao Sở Y tế rà soát trạm", "arrived": shop.today}
     with shop.change() as tx:
-        return f"document:{book.enter(tx, book.BLANK | paper | {'due': None}, CLERK)}"
+        return f"document:{book.enter(tx, book.ReceivedPaper(**paper), CLERK)}"
 
 
 def petition(shop):

@@ -14,7 +14,7 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from office.kit.council.store import load_profile
 from office.kit.jobs import enqueue
-from office.oversight.centre.communes import line_of
+from office.oversight.centre.communes import row_of
 from office.oversight.centre.links import COMMUNES
 from office.oversight.centre.sharing.counting import count_totals
 from office.oversight.centre.sharing.operations import SEND
@@ -122,8 +122,8 @@ def test_last_years_totals_are_not_this_years():
     with engine.connect() as connection:
         row = connection.execute(select(*(it.label(name) for name, it in columns.items()))).one()
     engine.dispose()
-    assert line_of("", row, 2026).counts == {"sessions": 4, "petitions": 0, "overdue": 2}
-    assert line_of("", row, 2027)[2:] == ({"overdue": 2}, {"sessions", "petitions"})
+    assert row_of("", row, 2026).counts == {"sessions": 4, "petitions": 0, "overdue": 2}
+    assert row_of("", row, 2027)[2:] == ({"overdue": 2}, {"sessions", "petitions"})
 
 
 @pytest.mark.parametrize(("script", "held"), [((), 0), (OPENING, 1)])

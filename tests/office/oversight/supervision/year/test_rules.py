@@ -24,7 +24,7 @@ def test_only_adopted_rounds_count():
     rows += [proposal(4, 1, "move", 1, MAY), proposal(5, 2, "drop", 2)]
 
     def lines(*adopted):
-        found = rules.lines_of(rows, adopted)
+        found = rules.activities_of(rows, adopted)
         return {id: (line.first_day, line.dropped) for id, line in found.items()}
 
     assert lines(0) == {1: (MARCH, ""), 2: (MARCH, "")}
@@ -67,4 +67,4 @@ USUAL = "Việc thực hiện chính sách, pháp luật về {} trên địa b�
     ],
 )
 def test_a_subject_is_compared_without_its_usual_words(first, other, same):
-    assert rules.same_subject(first, other) is same
+    assert rules.same_topic(first, other) is same
