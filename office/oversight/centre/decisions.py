@@ -55,7 +55,6 @@ class Decision(NamedTuple):
         return text(language, f"centre.decide_{self.work}_{self.step}", count=count)
 
     def named(self, language: str) -> str:
-        """Return the question with the title of a single case, or else with the count."""
         if not self.first:
             return self.question(language)
         title = shorten(

@@ -61,11 +61,9 @@ class PeriodTable:
         }
 
     def link(self, work: Work, category: str, **filters: object) -> str:
-        """Return the URL of the list behind one of the table's figures."""
         return links.list_link(work, self.period, category, scope=self.choice.scope, **filters)
 
     def checks(self) -> Iterator[Check]:
-        """Yield what to check before signing a report of this period."""
         t = self.say
         if unproven := {
             work: count.unproven for work, count in self.totals.items() if count.unproven

@@ -83,7 +83,6 @@ def _kind(request: PageRequest) -> str:
 
 
 def _note(request: PageRequest, choice: PageScope, *parts: str) -> str:
-    """Return a workbook's subtitle: the parts, the time, and any label of a demonstration."""
     mark = paper_mark(request.site.at_hand(), choice.language)
     return " · ".join(filter(None, (*parts, choice.as_of, mark)))
 

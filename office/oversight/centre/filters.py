@@ -47,7 +47,6 @@ class PageScope:
         return sorted(self.places, key=lambda value: text_key(self.places[value].name))
 
     def periods(self, chosen: Period | None) -> Options:
-        """Return the recent months, quarters and years to choose from, and the chosen period."""
         result: Options = {}
         for months, count in OFFERED.items():
             latest = Period.around(self.today, months)

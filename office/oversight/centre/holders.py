@@ -117,7 +117,6 @@ def _read(connection: Connection, work: Work, which: ColumnElement[bool]) -> lis
 
 
 def _select_handovers(work: Work, *columns: ColumnElement[Any]) -> Select[*tuple[Any, ...]]:
-    """Select columns from the logged changes in which a case got another body."""
     query = select(*columns).select_from(changed_rows.join(changes))
     query = query.where(changed_rows.c.table_name == TABLES[work].name, _FORMER != _NEXT)
     if work is not Work.FEEDBACK:  # the other registers may learn the first body days later

@@ -59,7 +59,6 @@ def page(request: PageRequest) -> Response:
 
 
 def title_of(chosen: Selection, count: int) -> str:
-    """Return a list's heading, which repeats the figure that it stands behind."""
     t = partial(text, chosen.choice.language)
     some = {
         "count": format_number(chosen.choice.language, count),
@@ -69,7 +68,6 @@ def title_of(chosen: Selection, count: int) -> str:
 
 
 def about(chosen: Selection) -> Iterator[str]:
-    """Yield the parts of a list's subtitle: out of how many, the period, and the filters."""
     choice, t = chosen.choice, partial(text, chosen.choice.language)
     when = chosen.period.named(choice.language) if chosen.period else t("centre.ever")
     if (

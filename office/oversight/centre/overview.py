@@ -62,7 +62,6 @@ def count_months(figures: Figures, last: Period) -> list[Month]:
 
 
 def _by_month(figures: Figures, category: Category, periods: list[Period]) -> Counter[Period]:
-    """Count the cases of all kinds that were received, or done, in each month."""
     counts = Counter[Period]()
     for work in figures.works:
         shape = shape_of(work, figures.today)

@@ -21,7 +21,6 @@ class Period(NamedTuple):
 
     @classmethod
     def around(cls, day: date, months: int = MONTH) -> Self:
-        """Return the period of this length that contains a day."""
         return cls(day.year, (day.month - 1) // months * months + 1, months)
 
     @property

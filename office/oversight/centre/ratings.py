@@ -22,7 +22,6 @@ WORDS: dict[str, ColumnElement[bool]] = {
 
 
 def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
-    """Return the ratings of the feedback that was due in a period, by body."""
     counts = (func.count().filter(holds) for word, holds in WORDS.items() if word != "rated")
     holder = figures.body(Work.FEEDBACK, period).label("holder")
     counted = figures.cases(Work.FEEDBACK, period, Category.DUE, holder, func.count(), *counts)

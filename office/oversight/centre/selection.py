@@ -60,7 +60,6 @@ class Selection:
         return self.sort or _USUAL_SORTS.get(self.category, "due")
 
     def link(self, path: str, **changed: object) -> str:
-        """Return the URL of this selection at a path, with some parameters changed."""
         basic = {"work": self.work, "period": self.period or EVER, "klass": self.category}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
         held = {"held": "" if self.period else self.held}
@@ -126,7 +125,6 @@ class Selection:
         return self.figures.connection.scalar(query) or 0
 
     def _sortable(self, work: Work) -> Select[Any]:
-        """Select one kind's cases with the columns by which any list can be sorted."""
         shape = shape_of(work, self.choice.today)
         columns: dict[str, ColumnElement[Any]] = {
             "work": literal(work.value),

@@ -97,7 +97,6 @@ def _is_resolution(item: Item) -> bool:
 
 
 def _load_imported(connection: Connection, session: int) -> dict[str, _ImportedItem]:
-    """Return what the imported programme says about each item, by the item's id."""
     rows = fetch_all(connection, _ImportedItem, select(appraisers).filter_by(session=session))
     return {row.item: row for row in rows}
 

@@ -63,7 +63,6 @@ def _end(tx: Change, draft: BoardDraft) -> None:
 
 
 def _follow_draft(tx: Change, draft: BoardDraft, dues: dict[Duty, Due]) -> None:
-    """File a draft's new documents, and bring its tasks up to date."""
     if draft.row.former_item:
         copy_dossier(tx, draft.row)
         draft = get_draft(tx.connection, draft.row.id)

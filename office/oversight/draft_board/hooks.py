@@ -128,7 +128,6 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the line of a council session's checklist that counts its ready drafts."""
     if context.meeting.host or not context.roles & ORGANIZERS_AND_CHAIR:
         return
     t, begun = partial(text, request.user.language), has_begun(context.meeting)

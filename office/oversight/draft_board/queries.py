@@ -93,8 +93,6 @@ class Owed(NamedTuple):
 
 @dataclass(frozen=True)
 class BoardDraft:
-    """A draft resolution or a report on the board, with the state of each of its duties."""
-
     row: StoredDraft
     owed: dict[Duty, Owed]
 
@@ -108,7 +106,6 @@ class BoardDraft:
 
     @property
     def name(self) -> str:
-        """The title as an agenda or a paper has it."""
         if self.row.kind == Kind.REPORT or not self.title:
             return self.title or say("draft_board.erased")
         return say("draft_board.resolution_name", title=self.title[0].lower() + self.title[1:])

@@ -103,7 +103,6 @@ def text_read_for(site: Site, connection: Connection, report: int, version: int)
 
 
 def _load_texts(connection: Connection, reports: list[int]) -> list[TextVersion]:
-    """Return all drafts and appraisals of the sessions that hold these reports' renditions."""
     # A postponed draft has copies. What its committee read is in the session of the original.
     filed = select(documents.c.session).join(versions).where(versions.c.rendition.in_(reports))
     return fetch_all(

@@ -100,7 +100,6 @@ def _question_wording(question: AskedQuestion) -> Wording:
 
 
 def _petitions_for(connection: Connection, question: AskedQuestion) -> Iterator[tuple[Link, float]]:
-    """Yield a scored link to each earlier petition whose words are like a question's."""
     asked = _question_wording(question)
     before = petitions.c.received.between(question.day - REMEMBERED, question.day)
     likely = select(*petitions.c["id", "text"]).where(store.COUNTED, before)

@@ -93,7 +93,6 @@ def thread_steps(request: PageRequest, subject: str) -> list[Step]:
 
 
 def _threads(connection: Connection, subject: Subject) -> list[Thread]:
-    """Return the threads through a promise, a petition or the resolution of an article."""
     kind, key = subject
     if kind == Source.PROMISE:
         return threads(connection, promise=key)

@@ -81,7 +81,6 @@ def lone_threads(connection: Connection, heads: Collection[int]) -> list[Thread]
 
 
 def with_tasks(connection: Connection, results: list[Thread]) -> list[Thread]:
-    """Load the tasks of all these threads at once, add them, and return the threads."""
     wanted: dict[str, list[Thread]] = defaultdict(list)
     for thread in results:
         for subject in thread.subjects:

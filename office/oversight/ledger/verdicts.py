@@ -62,7 +62,6 @@ def verdict_counts(connection: Connection, today: date) -> dict[Verdict, int]:
 
 
 def promise_results(request: PageRequest, session: int) -> PromiseResults:
-    """Return a session's verdicts for its questioning page and report."""
     language = request.user.language
     judged = judged_promises(request.db, request.today, session)
     counts = count_verdicts(entry.judgement for entry in judged)

@@ -69,7 +69,6 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def thread_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the threads through the petition, question, promise or resolution that the URL names."""
     query = _query(request)
     results = threads(
         request.db,

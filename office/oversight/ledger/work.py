@@ -54,7 +54,6 @@ def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
 
 
 def last_reports(connection: Connection, ids: Collection[int]) -> dict[int, TaskReport]:
-    """Return by task the last report that its lead body has sent."""
     sent = select(reports).join(tasks).where(reports.c.state != ReportState.DRAFT)
     query = sent.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
     ordered = fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))

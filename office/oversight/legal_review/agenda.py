@@ -62,7 +62,6 @@ def _matter(finding: Finding, *, is_council: bool) -> Matter:
 
 
 def placements_of(site: Site, found: Iterable[Finding]) -> list[Placement]:
-    """Return these findings' items, with the Standing Committee and with the council."""
     return placements(site, [subject for finding in found for subject in finding.agenda_subjects])
 
 

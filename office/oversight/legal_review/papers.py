@@ -113,7 +113,6 @@ def _details(finding: Finding) -> list[str]:
 
 
 def _history_sentences(finding: Finding) -> list[str]:
-    """Return the sentences that say what the issuer was asked, and how it answered."""
     edition, owed = finding.edition, finding.owed
     if not (edition and owed):
         return []

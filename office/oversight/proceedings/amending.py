@@ -67,7 +67,6 @@ def _signed_notes(connection: Connection, paper: int) -> dict[str, Note]:
 
 
 def _terms(meeting: Meeting, note: Note | None) -> Terms:
-    """Return a note's words, assignee and deadline as a paper prints them."""
     if note is None:
         return Terms()
     assignee = promiser(meeting, note) if note.kind is NoteKind.PROMISE else note.assignee

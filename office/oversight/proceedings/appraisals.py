@@ -164,7 +164,6 @@ def set_target(
 
 
 def withdraw_copy(tx: Change, paper: int, reason: str = "withdrawn") -> None:
-    """Withdraw a report's copy from the council's dossier, and so from the tablets."""
     document = tx.connection.scalar(select(editions.c.document).filter_by(paper=paper))
     query = select_versions(documents.c.id == document)
     for version in fetch_all(tx.connection, VersionDetails, query):

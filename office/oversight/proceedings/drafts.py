@@ -372,7 +372,6 @@ def load_draft(
 
 
 def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
-    """Return the conclusions and promises that a paper of this kind puts into force."""
     kinds = (NoteKind.CONCLUSION, BINDING[paper.kind]) if paper.kind in BINDING else ()
     return [
         replace(note, assignee=promiser(account, note)) if note.kind is NoteKind.PROMISE else note
@@ -407,7 +406,6 @@ def save_line(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None)
 
 
 def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
-    """Lock a draft, send it to its signers, and return the new edition's id."""
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")

@@ -29,8 +29,6 @@ Loader = Callable[[Connection], MeetingPaperDraft]
 
 
 class MeetingWordTarget(WordTarget):
-    """Lets an uploaded Word file change a meeting's paper."""
-
     def __init__(self, draft: MeetingPaperDraft, load: Loader, now: int) -> None:
         self.draft, self.path, self._load, self._now = draft, draft.path, load, now
 
@@ -46,7 +44,6 @@ class MeetingWordTarget(WordTarget):
             yield from filter(None, (difference.recorded, difference.written))
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
-        """Store the changed body, with any new title and recipients."""
         if taken.title:
             save_line(tx, self.draft, "title", taken.title)
         values = {"recipients": taken.recipients} if taken.recipients else {}

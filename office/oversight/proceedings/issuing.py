@@ -58,8 +58,6 @@ IN_FORCE = (
 
 
 class DutyInForce(Duty, frozen=True):
-    """A conclusion or promise with the facts of the issued edition that states it."""
-
     session: int
     notation: str
     link: str
@@ -248,7 +246,6 @@ def withdraw(tx: Change, subjects: Collection[str]) -> None:
 
 
 def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
-    """Yield the open tasks of papers that are about to be annulled."""
     if papers := [subject for subject in subjects if subject.startswith("proceedings:")]:
         in_force = _list_duties(request.db, outgoing.c.subject.in_(papers))
         yield from open_tasks(request, [duty.subject for duty in in_force])

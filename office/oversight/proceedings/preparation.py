@@ -51,7 +51,6 @@ def is_prepared(host: Host | None) -> bool:
 
 
 def due_papers(connection: Connection, session: int, outline: Outline) -> Iterator[DuePaper]:
-    """Yield a meeting's plan and the notices of its surveys, each with its deadline."""
     deadlines = load_deadlines(connection)
     if outline.host and outline.host.purpose is MeetingPurpose.HEARING:
         held_on = date.fromisoformat(outline.session.starts[:10])

@@ -56,7 +56,6 @@ def are_related(account: Account, first: str, second: str) -> bool:
 
 
 def _with_parents(account: Account, item: str) -> Iterator[str]:
-    """Yield an item, and then each item that it is a part of."""
     yield item
     if item in account.items and (parent := account.items[item].parent):
         yield from _with_parents(account, parent)

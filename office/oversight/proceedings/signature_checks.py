@@ -65,7 +65,6 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
-    """Yield a paper's warnings and its differences from the record, for its signer to check."""
     edition = _find_unissued(request.site.office, paper)
     if edition is None or edition.withheld or not request.user.roles_in(edition.session):
         return

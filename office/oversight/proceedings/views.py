@@ -371,7 +371,6 @@ def _signing_order(request: PageRequest, draft: MeetingPaperDraft) -> SigningOrd
 
 
 def _submit(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
-    """Check a draft, typeset it, and send it to its signers."""
     office = request.site.office
     settings = request.site.auth.settings
     draft = _read_draft(request, source)

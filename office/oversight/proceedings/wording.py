@@ -142,8 +142,6 @@ def printed_fragments(fragments: Sequence[Fragment]) -> list[Fragment]:
 
 
 class Writer:
-    """Drafts the papers of one meeting that has opened."""
-
     def __init__(
         self, account: Account, host: Host, speech_texts: Mapping[str, SpeechText]
     ) -> None:
@@ -174,7 +172,6 @@ class Writer:
         return list(writers[paper.kind]())
 
     def _minutes(self) -> Iterator[Fragment]:
-        """Yield the minutes: who came, then what happened under each item."""
         yield Fragment("title", self.account.export.session.name)
         yield from self._attendance()
         yield self._line("part_business", Style.PART)
@@ -204,7 +201,6 @@ class Writer:
         yield self._line("conclusions_end")
 
     def _appraisal(self, item: ItemRecord, draft: str, submissions: str) -> Iterator[Fragment]:
-        """Yield the appraisal report on an item: the opinions, then the proposals."""
         about = lower_first(as_clause(draft or item.title))
         for verb in ("thẩm tra ", "biểu quyết ", "thông qua "):
             about = about.removeprefix(verb)
@@ -255,7 +251,6 @@ class Writer:
         )
 
     def _hearing(self) -> Iterator[Fragment]:
-        """Yield a hearing's conclusion: who came, then its notes, promises and conclusions."""
         yield Fragment("title", say("hearing_title", **self.facts))
         yield from self._attendance()
         for kind in (NoteKind.NOTE, NoteKind.PROMISE, NoteKind.CONCLUSION):
@@ -264,7 +259,6 @@ class Writer:
         yield self._line("hearing_end")
 
     def _attendance(self) -> Iterator[Fragment]:
-        """Yield the opening part: time and place, chair, secretary, members and guests."""
         account = self.account
         sitting = self.sitting
         yield self._line("part_who", Style.PART)
@@ -330,7 +324,6 @@ class Writer:
         yield Fragment(f"course:{item.id}", words, item=item.id, hint="proceedings.hint_presented")
 
     def _events(self) -> list[Fragment]:
-        """Return speeches, notes, votes and breaks in the order of the journal."""
         drafted = (
             *floor.lines(self.account, WORDING, self.speech_texts),
             *boxes.lines(self.account, WORDING),
@@ -373,7 +366,6 @@ class Writer:
             named.add(turn)
 
     def _by_item(self, kind: NoteKind) -> Iterator[Fragment]:
-        """Yield the notes of one kind under their items' headings, then the general ones."""
         items = [item for item in self.account.export.agenda if self._section(kind, item.id)]
         for place, item in enumerate(items, 1):
             yield self._heading(item, place, kind)
@@ -429,7 +421,6 @@ class Writer:
         return ""
 
     def _is_by_outsider(self, note: Note) -> bool:
-        """Return whether a note's speaker is not a member of the body."""
         return bool(note.speaker) and note.speaker not in self.host.members
 
     def _speaker(self, key: str) -> str:

@@ -74,7 +74,6 @@ def _load(step: Step, request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def _lines(*lines: str) -> str:
-    """Join the lines that are not empty."""
     return "\n".join(filter(None, lines))
 
 
@@ -176,7 +175,6 @@ def _programme(
 
 
 def _sittings(topics: Topics) -> Iterator[str]:
-    """Yield a sentence with the hours and day of each item of questioning."""
     for item in topics.items:
         sitting = topics.meeting.sittings.get(item.sitting)
         if sitting and sitting.starts:

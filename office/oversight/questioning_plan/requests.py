@@ -77,7 +77,6 @@ def request_key(session: int, step: Step, who: str) -> str:
 
 
 def requests_of(connection: Connection, session: int, step: Step) -> dict[str, Request]:
-    """Return a step's tasks, by the id of the committee or respondent that each asks."""
     start = request_key(session, step, "")
     of_step = select(tasks.c.subject).where(tasks.c.subject.startswith(PREFIX + start))
     keys = {subject.removeprefix(PREFIX) for subject in connection.scalars(of_step)}
@@ -230,7 +229,6 @@ def file_reports(tx: Change) -> None:
 
 
 def _file_states(connection: Connection, session: int) -> dict[str, str]:
-    """Return the state of each file in a session's dossiers, by its digest."""
     query = (
         select(renditions.c.source, versions.c.state)
         .select_from(versions.join(documents).join(renditions))

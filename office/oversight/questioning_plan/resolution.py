@@ -62,8 +62,6 @@ class DraftVersion(Record, frozen=True):
 
 @dataclass(frozen=True)
 class QuestioningResolution:
-    """The draft resolution on a session's questioning, as the record words it now."""
-
     topics: Topics
     item: Item | None
     assessment: str
@@ -109,7 +107,6 @@ class QuestioningResolution:
 
     @property
     def is_decided(self) -> bool:
-        """Whether the council has voted on it."""
         return self.item is not None and draft_decided(self.topics.meeting, self.item.id)
 
     @property
@@ -141,7 +138,6 @@ def _matter(session: int, meeting: Meeting) -> Matter:
 
 
 def load_resolution(connection: Connection, topics: Topics) -> QuestioningResolution:
-    """Return the draft, with its agenda item and its versions in the dossier."""
     query = (
         select(versions.c.document, versions.c.state, documents.c.item, filings.c.fingerprint)
         .select_from(versions.join(documents).join(renditions))

@@ -73,7 +73,6 @@ def _erase(job: Job[EraseArgs]) -> None:
 
 
 def _had_topics(job: Job, session: int, items: Collection[str]) -> bool:
-    """Return whether any topic ever belonged to one of these items."""
     event = journal.event.c
     names = GroupProposed.__name__, GroupChanged.__name__
     query = select(event.body).where(event.meeting == session, event.name.in_(names))

@@ -68,6 +68,5 @@ def list_proposals(connection: Connection, session: int, form: Inquiry | None) -
 
 
 def units_of_kind(connection: Connection, kind: str, today: date) -> dict[int, str]:
-    """Return the names of the council's committees or groups, by id."""
     units = (unit for unit in issuing_units(connection).values() if unit.kind == kind)
     return {unit.id: unit.name for unit in units if (unit.last_day or today) >= today}

@@ -72,7 +72,6 @@ class Topics:
 
     @cached_property
     def groups(self) -> list[IssueGroup]:
-        """The topics (groups of issues) that are not dropped."""
         allowed = {None, *(item.id for item in self.items)}
         standing = (
             topic for topic in self._public.groups.values() if topic.stage is not GroupStage.DROPPED
@@ -101,7 +100,6 @@ class Topics:
         return holder.in_one or f"{holder.office} {holder.body}"
 
     def describe(self, group: IssueGroup) -> str:
-        """Return a topic's title with the offices that answer on it."""
         offices = ", ".join(map(self.office_of, group.respondents))
         return say("topic", title=" ".join(group.title.split()).rstrip(".;"), offices=offices)
 

@@ -62,7 +62,6 @@ NOTICE = timedelta(days=10)  # how long before its date a step becomes a to-do
 
 
 def section(request: PageRequest, subject: str) -> Timetable | None:
-    """Load the timetable for the questioning page of a council's session."""
     context = get_session(request)
     if not is_council_session(request, context.number):
         return None

@@ -112,8 +112,6 @@ def _people_to_remind(tx: Change, request: PageRequest, supervision: Supervision
 
 
 def undo(request: PageRequest) -> Response:
-    """Take back the user's last change to a supervision."""
-
     def take_back(tx: Change) -> str:
         id = get_supervision(tx.connection, request, managed_by(actor_of(request))).id
         notice_is_locked = store.is_locked(store.papers_of(tx.connection, id).get(Kind.NOTICE))

@@ -86,7 +86,6 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
 
 
 def _planned_visits(request: PageRequest, id: int) -> Iterator[Dependent]:
-    """Yield the supervision's visits that are still to come."""
     query = select(visits).filter_by(supervision=id, state=State.OPEN).order_by(visits.c.day)
     planned = fetch_all(request.db, FieldVisit, query.where(visits.c.day >= request.today))
     for visit in planned:

@@ -51,8 +51,6 @@ SHOWN = 30  # tasks of the conclusion; their list has all
 
 
 class OwedReport(Record, frozen=True):
-    """A supervised body's task of reporting."""
-
     id: int
     body: str
     unit: int | None
@@ -112,7 +110,6 @@ def page(request: PageRequest) -> Response:
 
 
 def _answers(connection: Connection, id: int) -> Sequence[OwedReport]:
-    """Return the bodies' reports, with a request for more time and the number of urgings."""
     asking = extensions.c.task == tasks.c.id, extensions.c.state.in_(UNDECIDED)
     urged = steps.c.task == tasks.c.id, steps.c.day.is_not(None)
     query = select(

@@ -61,8 +61,6 @@ def overseer_of(language: str, work: Supervision | ProgrammeProposal) -> str:
 
 
 class Dossier(Struct, frozen=True):
-    """A supervision with all that its papers are worded from."""
-
     supervision: Supervision
     people: Sequence[DelegationMember]
     bodies: list[str]
@@ -83,7 +81,6 @@ class Dossier(Struct, frozen=True):
         return say(f"supervision.alone_{key}" if alone else f"supervision.{key}", **values)
 
     def is_locked(self, kind: Kind) -> bool:
-        """Return whether a paper is being signed or is issued, and so can no longer change."""
         return store.is_locked(self.papers.get(issued_as(kind)))
 
     def is_issued(self, kind: Kind) -> bool:
@@ -136,7 +133,6 @@ class Dossier(Struct, frozen=True):
         )
 
     def paper(self, connection: Connection, kind: Kind, council: str = "") -> AssembledPaper:
-        """Return a paper with its stored text."""
         return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
 
     def _settled(self, kind: Kind) -> Settled | None:
@@ -211,7 +207,6 @@ class Dossier(Struct, frozen=True):
         yield self.say("plan_bodies", bodies="; ".join(self.bodies))
 
     def _facts(self, opening: Iterable[str], answer_by: str) -> str:
-        """Return a paper's opening, followed by its delegation and its days."""
         lines = list(opening)
         for at, person in enumerate(self.people, 1):
             who = ", ".join(filter(None, (person.name, person.title)))

@@ -82,8 +82,6 @@ class ProgrammeForm(Form):
 
 
 class IssuedForm(Form):
-    """The number and day of a paper that was issued elsewhere."""
-
     notation = TextField("supervision.notation", required=True, longest=60)
     day = DateField("supervision.issued_on", required=True)
 

@@ -119,7 +119,6 @@ def _leaves_too_little_time(connection: Connection, form: SupervisionForm, today
 def _save(
     tx: Change, request: PageRequest, supervision: Supervision | None, form: SupervisionForm
 ) -> str:
-    """Store a valid form, and return the address to go on to."""
     typed = form.data
     values = {name: typed[name] for name in ("title", "basis", "scope", *DAYS)}
     values |= _overseer(tx.connection, form)

@@ -61,7 +61,6 @@ class StatusText:
 
     @property
     def phrase(self) -> str:
-        """A few words that say how far the supervision is."""
         status = self.status
         if status.owed is None:
             return self._phrase_after_conclusion

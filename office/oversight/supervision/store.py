@@ -175,7 +175,6 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
 
 
 def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict[int, int]:
-    """Return by supervision how many recommendations are held back from becoming tasks."""
     own = drafts.c.subject.in_(subjects), drafts.c.state == State.OPEN
     counted = select(drafts.c.subject, func.count()).where(*own).group_by(drafts.c.subject)
     return {subjects[subject]: count for subject, count in connection.execute(counted)}
@@ -200,7 +199,6 @@ def _tallies(
 
 
 def load_supervision(connection: Connection, id: int) -> Supervision:
-    """Return a supervision that is known to exist."""
     return fetch_one(connection, Supervision, select(supervisions).filter_by(id=id))
 
 

@@ -51,7 +51,6 @@ def list_teams(connection: Connection, day: date) -> Iterator[Body]:
 
 
 def leavers_in(connection: Connection, supervision: int, day: date) -> list[str]:
-    """Return the names of a team's members who have left the council."""
     query = select(members.c.name).filter_by(supervision=supervision).order_by(members.c.id)
     return list(connection.scalars(query.where(has_left_council(members.c.person, day))))
 

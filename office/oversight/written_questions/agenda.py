@@ -65,7 +65,6 @@ def _meetings(request: PageRequest, purpose: str) -> list[int]:
 
 
 def next_meetings(request: PageRequest, found: Iterable[Question]) -> dict[int, NextMeeting]:
-    """Return where each objected or referred question is to be dealt with, by its id."""
     waiting = [question for question in found if question.stage in (Stage.OBJECTED, Stage.REFERRED)]
     subjects = [_matter(question).subject for question in waiting]
     placed = placements(request.site, subjects) if waiting else []
@@ -134,7 +133,6 @@ def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
 
 
 def _is_obsolete(question: Question, subject: str) -> bool:
-    """Return whether the objection or ruling behind an agenda item no longer stands."""
     if subject.startswith(f"{_PREFIX}objection:"):
         return not any(answer.objection for answer in question.answers[-1:])
     return question.stage != Stage.REFERRED or subject != _matter(question).subject

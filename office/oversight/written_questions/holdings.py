@@ -24,7 +24,6 @@ from office.sessions.session.access import FORM_TIMEOUT
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the open questions whose answer goes to the person who leaves."""
     request, person = departure.request, departure.person
     recipients = Recipients(connection, departure.day)
     theirs = (questions.c.person == person) | (questions.c.recipient == person)
@@ -77,7 +76,6 @@ def _only_in_journals(connection: Connection, request: PageRequest) -> Iterator[
 
 
 def _hand_over(tx: Change, departure: Departure, key: str, person: str) -> None:
-    """Make another delegate the recipient of a question's answer."""
     question = or_404(queries.load(tx.connection, departure.request, key))
     operations.change_recipient(tx, operations.store(tx, question), person)
 

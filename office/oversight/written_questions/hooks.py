@@ -129,7 +129,6 @@ def _take_answer(tx: Change, question: Question, position: int, report: Row[Any]
 
 
 def _questions_of_changed_tasks(tx: Change) -> Iterator[int]:
-    """Yield the ids of the questions whose tasks this change has given or altered."""
     theirs = tasks.c.subject.startswith(requests.PREFIX + _KEY)
     for ids in chunked(list(tx.touched.get(tasks.name, {}))):
         query = select(tasks.c.subject).where(tasks.c.id.in_(ids), theirs)

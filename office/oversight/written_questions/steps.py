@@ -81,7 +81,6 @@ def submit(tx: Change, request: PageRequest, form: forms.QuestionForm) -> int:
 def step_form(
     request: PageRequest, question: Question, step: str, *, by_office: bool
 ) -> forms.DatedForm:
-    """Build the form of a step, with its initial values and the range of its day."""
     if step == "edit":
         return question_form(request.db, request, question, by_office=by_office)
     if step == "recipient":

@@ -14,7 +14,6 @@ from office.oversight.written_questions.tables import answers, questions
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's unread answers, and the Office's questions by what they wait for."""
     t = partial(text, request.user.language)
     in_time = answers.select().with_only_columns(answers.c.question)
     in_time = in_time.where(answers.c.object_by >= request.today)

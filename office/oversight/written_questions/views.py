@@ -85,7 +85,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _list_row(question: Question, today: date) -> SievedRow[Question]:
-    """Return what the list searches and sorts a question by."""
     texts = question.code, question.topic, question.text, question.asker, question.respondent
     return SievedRow(question, texts, _TAB_OF.get(question.stage_on(today), ""), question.body)
 

@@ -53,7 +53,6 @@ class PackageFiler:
         self._mark(sender=sender.id[:LONGEST_NAME], sender_name=name, own_id=own_id, fault=None)
 
     def take_status(self, status: Status) -> None:
-        """Apply a status: a recall of their document, or news of one that we sent."""
         if status.code is StatusCode.RECALL_ASKED:
             self._take_recall(status.about, status.description)
         else:
@@ -181,7 +180,6 @@ class PackageFiler:
         )
 
     def _describe(self, document: Document, files: list[Values]) -> InboxMessage:
-        """Store what a document says in the package's columns, and return the package."""
         is_update = document.business.purpose is Purpose.UPDATE
         updates = (document.business.about or document.id) if is_update else ""
         # Two updates may differ in nothing but their reason.

@@ -194,5 +194,4 @@ def _get_package(connection: Connection, request: PageRequest, **expected: objec
 
 
 def package_of_entry(request: PageRequest, subject: str) -> InboxMessage | None:
-    """Return the package in which an entry of the incoming register arrived."""
     return find_incoming(request.db, incoming=Subject.parse(subject).id)

@@ -101,7 +101,6 @@ def fault_of(error: UserError) -> Fault:
 
 
 def wake(connection: Connection) -> None:
-    """Make the next round due at once."""
     note_link(connection, polled_at=None)
     if job := connection.scalar(select(jobs.c.id).filter_by(periodic=ROUND)):
         resume(connection, job)

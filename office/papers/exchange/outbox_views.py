@@ -149,7 +149,6 @@ def file(request: PageRequest) -> Response:
 
 
 def _choices(connection: Connection, request: PageRequest) -> dict[str, Any]:
-    """Return the recent documents that a paper can answer, replace or revoke."""
     sent = select(outgoing).where(outgoing.c.id.in_(select(copies.c.paper)), ~hidden(request))
     ours = fetch_all(connection, OutgoingPaper, sent.order_by(outgoing.c.id.desc()).limit(OFFERED))
     accepted = select(inbox).filter_by(state=State.ACCEPTED).order_by(inbox.c.id.desc())

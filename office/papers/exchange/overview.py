@@ -126,7 +126,6 @@ def waiting(request: PageRequest) -> int:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the clerk's to-dos: packages to decide on, papers that did not leave, an outage."""
     if not request.site.auth.settings.exchanges or not may(actor_of(request), KEEP, None):
         return
     t = partial(text, request.user.language)

@@ -167,7 +167,6 @@ def update_register(tx: Change, paper: int, lines: Collection[int]) -> None:
 
 
 def _delivery_state(meant: list[SentCopy]) -> tuple[Delivery, str]:
-    """Return the state and the remark for a recipient who stands for these copies."""
     if refused := [copy for copy in meant if copy.status == StatusCode.REFUSED]:
         reasons = (f"{copy.name}: {copy.reason}" if meant[1:] else copy.reason for copy in refused)
         return Delivery.REFUSED, "; ".join(reasons)[:MAX_REASON_LENGTH] or "…"

@@ -66,7 +66,6 @@ def _add_labels(
     lines: Sequence[PaperRecipient],
     language: str,
 ) -> None:
-    """Fill in a status's labels for the bodies, and for the lines that go to a successor."""
     for copy in sent:
         line_names = {line.id: line.name for line in lines if line.id in copy.lines}
         status.called[copy.organ] = recipient_label(

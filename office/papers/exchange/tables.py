@@ -275,8 +275,6 @@ link = Table(
 
 
 class LinkState(Record, frozen=True):
-    """When the axis was last asked and reached, and how its list of bodies was last fetched."""
-
     stored_in = link
 
     id: int

@@ -82,7 +82,6 @@ def _verify(xml: bytes, settings: Settings) -> Signature:
 
 
 def _is_intact(xml: bytes, certificate: Any) -> bool:
-    """Return whether the signature fits the XML and the certificate's key."""
     expected = SignatureConfiguration(
         expect_references=True,  # any number
         signature_methods=METHODS,
@@ -102,7 +101,6 @@ def _is_intact(xml: bytes, certificate: Any) -> bool:
 
 
 def _trust(certificate: Any, context: ValidationContext) -> Trust:
-    """Return how far a certificate is trusted today."""
     if is_test(certificate):
         return Trust.TEST
     if certificate.not_valid_after < datetime.now(UTC):

@@ -14,7 +14,6 @@ CLOSED_SUBJECTS: Hook[Select[str]] = Hook()
 
 @cached_sql
 def is_closed_paper() -> ColumnElement[bool]:
-    """Return the condition that an outgoing paper rests on closed business."""
     own, letter = outgoing.alias(), outgoing.alias()
     listed = (own.c.subject.in_(subjects) for subjects in implementations_of(CLOSED_SUBJECTS))
     closed = select(own.c.id).where(or_(false(), *listed)).cte(recursive=True, nesting=True)
@@ -24,6 +23,5 @@ def is_closed_paper() -> ColumnElement[bool]:
 
 
 def rests_on_closed(connection: Connection, paper: int) -> bool:
-    """Return whether the paper with this id rests on closed business."""
     query = select(outgoing.c.id).filter_by(id=paper).where(is_closed_paper())
     return connection.scalar(query) is not None

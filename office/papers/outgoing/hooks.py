@@ -16,8 +16,6 @@ from office.papers.outgoing.tables import OutgoingPaper
 
 
 class RecipientStatus(Struct, frozen=True):
-    """What a delivery channel reports about one recipient of a paper."""
-
     shape: str  # a kind of the macro `state`
     words: str
     remark: str = ""
@@ -41,8 +39,6 @@ class DeliveryStatus(Struct):
 
 
 class DeliveryChannel(NamedTuple):
-    """Sends outgoing papers electronically, and reports on them to the register."""
-
     template: str  # has the macros `on_paper`, `is_offered` and `send_strip`
     # Returns the value that these macros get for a paper.
     load: Callable[[Connection, PageRequest, OutgoingPaper], Mapping[str, object]]
@@ -59,8 +55,6 @@ class DeliveryChannel(NamedTuple):
 
 
 class SigningNote(Struct, frozen=True):
-    """What a signer must know about a paper, with a link to the details."""
-
     text: str
     path: str
     label: str

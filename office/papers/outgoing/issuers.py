@@ -101,7 +101,6 @@ def issuer_names(connection: Connection, language: str, day: date) -> dict[str, 
 
 
 def seal_of(key: str) -> str:
-    """Return the body whose seal an issuer uses."""
     return key if key in OWN_SEAL else COUNCIL
 
 

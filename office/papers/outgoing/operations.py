@@ -106,7 +106,6 @@ def next_signer(connection: Connection, paper: int) -> PaperSigner | None:
 
 
 def signed_by(connection: Connection, paper: int) -> set[str]:
-    """Return the accounts of those who have signed a paper digitally."""
     query = select(signers.c.person).filter_by(outgoing=paper)
     return set(connection.scalars(query.where(signers.c.signed_at.is_not(None)))) - {""}
 
@@ -223,7 +222,6 @@ def number_on_paper(tx: Change, paper_id: int, allotment: Allotment) -> None:
 
 
 def issue_scan(tx: Change, paper: int, scan: str) -> None:
-    """Issue a numbered paper with the scan that has this digest."""
     _issue(tx, _require_state(tx, paper, State.NUMBERED), pdf=scan, by_hand=True)
 
 

@@ -100,7 +100,6 @@ def known(request: PageRequest) -> ColumnElement[bool]:
 
 
 def findable(request: PageRequest) -> ColumnElement[bool]:
-    """Match the papers that the user may find by searching."""
     return outgoing.c.state.in_((*IN_BOOK, State.ENTERED)) & ~hidden(request)
 
 

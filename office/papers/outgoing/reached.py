@@ -40,7 +40,6 @@ def names_body(recipient: str, body: str) -> bool:
 
 
 def unsent_copies(connection: Connection, paper: int, names: Collection[str]) -> list[int]:
-    """Return the ids of an issued paper's copies that have yet to be sent to these bodies."""
     issued = select(outgoing.c.id).filter_by(id=paper, state=State.ISSUED)
     readable = issued.where(outgoing.c.pdf.is_not(None), *not_withheld())
     query = select(deliveries.c.id, deliveries.c.name).filter_by(state=Delivery.UNSENT)

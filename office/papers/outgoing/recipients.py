@@ -59,7 +59,6 @@ def add_recipients(tx: Change, paper: int, names: Iterable[str]) -> None:
 
 
 def recipients_of(connection: Connection, paper: int) -> list[PaperRecipient]:
-    """Return a paper's recipients in the order in which they were added."""
     return deliveries_of(connection, [paper])[paper]
 
 

@@ -107,7 +107,6 @@ def own_series(type: str) -> str:
 
 
 def workspace_of(series: str) -> str:
-    """Return the workspace that a series belongs to: the delegation's or the council's."""
     return DELEGATION_WORK if body_of(series) == DELEGATION else COUNCIL_WORK
 
 
@@ -166,8 +165,6 @@ def codes_of(connection: Connection) -> dict[str, str]:
 
 
 class NumberedPaper(Record, frozen=True):
-    """The columns of a paper that tell which number it has taken."""
-
     id: int
     series: str
     number: int | None
@@ -216,7 +213,6 @@ class UsedNumbers:
         return {key, self.key_of(present.notation)}
 
     def papers_with(self, notation: str, series: str) -> list[NumberedPaper]:
-        """Return the papers in the register that have this number."""
         keys = self.keys_of(notation, series)
         return [paper for key in keys for paper in self.registered.get(key, ())]
 

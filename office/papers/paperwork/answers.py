@@ -50,8 +50,6 @@ class ChangeRequest(Struct, frozen=True):
 
 
 class Answers(Struct, frozen=True, omit_defaults=True):
-    """The differences that a clerk chose to keep, and the changes asked of the record."""
-
     kept: dict[str, str] = {}  # the reason, if any, by the id of a difference
     requests: dict[str, ChangeRequest] = {}  # by the key of a field
 

@@ -35,8 +35,6 @@ _PLACE = re.compile(r"(?i)địa điểm|hội trường|phòng họp|trụ sở
 
 
 class Difference(Struct, frozen=True):
-    """A place where a paper changes, omits or adds to the words of the record."""
-
     severity: Severity
     recorded: str
     written: str
@@ -64,8 +62,6 @@ class _Group:
 
 @dataclass(frozen=True)
 class Comparison:
-    """A paper's two versions: as the record words it, and as people have written it."""
-
     record: Sequence[RecordLine]
     body: Sequence[Block]
     titles: tuple[str, str] = ("", "")  # the record's and the written one
@@ -80,11 +76,9 @@ class Comparison:
 
     @cached_property
     def differences(self) -> list[Difference]:
-        """All differences: in the title, then the body, then the recipients."""
         return [*self._in_title(), *self._in_body(), *self._in_recipients()]
 
     def restored_body(self, ids: Collection[str]) -> list[Block]:
-        """Return the written body with the record's words for these differences."""
         blocks = list(self.body)
         for difference in reversed(self.differences):
             if difference.part == "body" and difference.id in ids:

@@ -122,7 +122,6 @@ def load_draft(request: PageRequest, subject: str) -> PaperDraft | None:
 
 
 def own_issuer() -> str:
-    """Return the issuer for which the running page works: the council, or the delegation."""
     return DELEGATION if for_delegation() else COUNCIL
 
 

@@ -49,16 +49,12 @@ class RecordLine(Struct, frozen=True):
 
 
 class Fact(NamedTuple):
-    """The record's words, as a range of a line's tokens."""
-
     start: int
     end: int
     exact: bool  # else it is prose, in which only figures, names and negations are sure to matter
 
 
 class _Sentence(NamedTuple):
-    """A line of the catalogue, split at its placeholders."""
-
     literals: tuple[str, ...]  # in lower case; one more than there are placeholders
     placeholders: tuple[str, ...]
 

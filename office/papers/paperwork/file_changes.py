@@ -29,8 +29,6 @@ NOTICED_WIDTH = 0.03  # of the line; programs round a column's width by less
 
 
 class Source(StrEnum):
-    """Where a difference was made."""
-
     FILE = auto()
     HERE = auto()  # in the office, since the file was downloaded
     BOTH = auto()
@@ -69,7 +67,6 @@ def _shape(table: Table) -> set[tuple[tuple[int, int], ...]]:
 
 
 def body_changes(current: Sequence[Block], returned: ReturnedBody) -> list[FileChange]:
-    """Return the differences between a paper's body and a file's, in their order."""
     changes = _Merge(current, returned).changes()
     return with_ids(changes)
 
@@ -86,7 +83,6 @@ def with_ids(changes: Iterable[FileChange]) -> list[FileChange]:
 
 
 def apply_changes(current: Sequence[Block], changes: Iterable[FileChange]) -> list[Block]:
-    """Return a body with these changes, which are in their order."""
     blocks: list[Block] = []
     done = 0
     for change in (change for change in changes if change.part == "body"):
@@ -134,7 +130,6 @@ class _Merge:
                 yield from self._change(*pair)
 
     def _changes_in_gap(self, here: range, file: range) -> Iterator[FileChange]:
-        """Compare a stretch that was changed on at least one side."""
         pairs = self._pair(here, file)
         # Lines that neither side has kept, beyond those that both have rewritten.
         is_contested = self._count_gone(here) > sum(
@@ -197,7 +192,6 @@ class _Merge:
         return self.file_base.get(other, int(place) if place.isdecimal() and self.origin else None)
 
     def _is_new_paragraph(self, other: int) -> bool:
-        """Return whether a block of the file is a paragraph that the download did not have."""
         is_paragraph = isinstance(display_block(self.file[other]), Paragraph)
         return is_paragraph and self._marked_place(other) is None
 

@@ -14,7 +14,6 @@ from office.text.official.document import Signer
 
 
 def leader_names(request: PageRequest) -> dict[str, str]:
-    """Return the names of the presidium, or of the delegation's heads, by account."""
     if for_delegation():
         return {head.account: head.signer.name for head in heads_of(request, DELEGATION)}
     people = request.site.council_session().people.values()

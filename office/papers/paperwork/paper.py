@@ -88,7 +88,6 @@ class AssembledPaper:
 
     @property
     def facts(self) -> str:
-        """What the record says now."""
         facts = self.draft.facts
         return facts if isinstance(facts, str) else words_of(facts)
 

@@ -15,7 +15,6 @@ _BODY = re.compile(r"\b(UBND (?:tỉnh|thành phố)|(?:UBND|HĐND) (?:xã|phư�
 
 
 def known_bodies(connection: Connection, today: date) -> list[str]:
-    """Return the names of the committees, departments and communes that exist on a day."""
     query = select(unit.c.name).where(
         unit.c.kind.in_(("committee", *OUTSIDE_KINDS)),
         func.coalesce(unit.c.last_day, today) >= today,

@@ -40,8 +40,6 @@ class Offer(NamedTuple):
 
 
 class Settlement(NamedTuple):
-    """What a form has answered."""
-
     restored: set[str]  # the ids of the differences that get the record's words
     answers: Answers
 
@@ -59,7 +57,6 @@ class Review:
 
     @cached_property
     def differences(self) -> list[Difference]:
-        """The comparison's differences, each id once."""
         return list(
             {difference.id: difference for difference in self.comparison.differences}.values()
         )
@@ -85,7 +82,6 @@ class Review:
 
     @property
     def requests(self) -> dict[str, ChangeRequest]:
-        """The requested changes of the record that still apply."""
         return self.answers.pending(self.fields)
 
     @property
@@ -103,7 +99,6 @@ class Review:
             raise UserError("paperwork.unsettled")
 
     def may_keep(self, difference: Difference) -> bool:
-        """Return whether a clerk may confirm a difference, instead of undoing it."""
         return Severity.WORDING < difference.severity < Severity.CHANGED
 
     def _is_kept(self, difference: Difference) -> bool:
@@ -148,7 +143,6 @@ class Review:
     def _requests_in(
         self, request: PageRequest, difference: Difference, offers: Sequence[Offer]
     ) -> dict[str, ChangeRequest]:
-        """Return the requests that a form makes for a difference's offered fields."""
         recorded = {field.key: field.value for field in self.fields}
         requests = {}
         for field, _ in offers:
@@ -163,7 +157,6 @@ class Review:
         return requests
 
     def signing_notes(self, language: str, path: str) -> Iterator[SigningNote]:
-        """Yield notes for the signer on how the paper differs from the record and changes it."""
         notes = [describe_request(language, request) for request in self.requests.values()]
         for difference in (
             difference for difference in self.kept if difference.severity is Severity.VOTED
@@ -182,7 +175,6 @@ class Review:
 
 
 def describe_request(language: str, request: ChangeRequest) -> str:
-    """Return a sentence that names a requested change, with the old and the new value."""
     was, value = (
         _format_value(request.type, value) or "–" for value in (request.was, request.value)
     )

@@ -148,7 +148,6 @@ def words_in_place_of(words: str, recorded: str, written: str) -> str | None:
 
 
 def _kept_places(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
-    """Map the index of each token that was kept to its new index."""
     runs = SequenceMatcher(None, old, new, autojunk=len(old) > 2000).get_matching_blocks()
     return {a + step: b + step for a, b, size in runs for step in range(size)}
 

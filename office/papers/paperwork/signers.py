@@ -81,7 +81,6 @@ def _bodies(draft: PaperDraft) -> tuple[str, ...]:
 
 
 def signers_of(request: PageRequest, draft: PaperDraft) -> dict[str, Candidate]:
-    """Return who may sign a draft, by the value that chooses them in a form."""
     candidates = [Candidate(signer) for signer in draft.signers]
     for body in _bodies(draft):
         heads = [Candidate(head, body) for head in draft.heads] or heads_of(request, body)
@@ -215,7 +214,6 @@ def certifier(export: Export, chair: str, chosen: str | None, capacity: str | No
 
 
 def is_council_chair(signer: Signer) -> bool:
-    """Return whether somebody certifies a resolution as the council's chair."""
     return signer.capacity == say("resolutions.as_chair")
 
 

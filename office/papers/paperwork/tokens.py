@@ -30,8 +30,6 @@ NEGATIONS = frozenset(canonical_words("không chưa chẳng trừ miễn vắng 
 
 
 class Token(NamedTuple):
-    """A word or a figure, and where it stands in its line."""
-
     key: str  # dates are ISO, and hours `08:00`
     kind: str  # date, time, number, name, word or sign; a name has a capital inside a sentence
     start: int

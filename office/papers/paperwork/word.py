@@ -46,8 +46,6 @@ LONGEST_TITLE = 1000
 
 
 class ChosenChanges(NamedTuple):
-    """The changes that were chosen, and what they make of the paper."""
-
     changes: list[FileChange]  # of the body
     blocks: list[Block]
     title: str  # empty if it stays
@@ -55,8 +53,6 @@ class ChosenChanges(NamedTuple):
 
 
 class WordTarget(ABC):
-    """What an upload needs to know of a kind of paper: how to load it and to store changes."""
-
     path: str  # of its page; the upload is at `path`/word
     needs_reason = False
     takes_details = True  # whether a file may change title and recipients
@@ -270,7 +266,6 @@ def _chosen(
 
 
 def _taken(official: Official, changes: Sequence[FileChange]) -> ChosenChanges:
-    """Apply the chosen changes, and return the paper's new body, title and recipients."""
     body = [change for change in changes if change.part == "body"]
     details = {
         change.part: change.new.text for change in changes if isinstance(change.new, Paragraph)

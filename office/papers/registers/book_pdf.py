@@ -38,8 +38,6 @@ def whole_pdf(book: Export, shares: Sequence[int], language: str, now: int) -> b
 
 
 class _Sheets:
-    """A PDF to which a table's rows are added one by one."""
-
     def __init__(self, book: Export, shares: Sequence[int], language: str, now: int) -> None:
         self.paper, self._book = A4PdfWriter(language, book.title, now), book
         self.paper.set_auto_page_break(auto=False)

@@ -37,7 +37,6 @@ class Book(Listing):
 
 
 def year_of(request: PageRequest) -> int:
-    """Return the year in the path or the form, by default the current one."""
     raw_value = request.path.get("year") or request.form.get("year")
     year = parse_id(raw_value) if raw_value else localtime(request.now).year
     if year not in YEARS:

@@ -38,7 +38,6 @@ class Printer[RecordT: Record](Exporter):
     lines: Callable[[Connection, list[RecordT], set[int], str], Sequence[Record]]
 
     def start(self, request: PageRequest) -> Response:
-        """Queue the export of the chosen entries, and redirect to the year's list."""
         selection, year = self.listing.selection(request.form.get("query", "")), year_of(request)
         table, hidden = self.listing.table, self.hidden(request)
         visible = (table.c.year == year) & ~hidden if selection.words else table.c.year == year

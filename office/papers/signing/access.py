@@ -38,7 +38,6 @@ def signing_of(request: PageRequest) -> Signing:
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
-    """Render one of the signing templates, with the helpers that they all use."""
     values["notes_on"] = partial(signing_notes, request)
     return render(request, f"signing/{template}.html", minute=format_timestamp, **values)
 
@@ -52,7 +51,6 @@ def ask_reason(
     seen: object = "",
     refusal: UserError | None = None,
 ) -> Response:
-    """Show the form that asks why a paper is returned, or taken back by its author."""
     values = {"about": title, "origin": path, "takes_back": takes_back, "seen": seen}
     typed = request.form.get("reason", "")
     return page(request, "return", typed=typed, longest=REASON, refusal=refusal, **values)

@@ -164,7 +164,6 @@ def _numbers(request: PageRequest, waiting: list[SignablePaper]) -> dict[str, st
 
 
 def _open_key(request: PageRequest, occasion: Occasion, signatures: int) -> Key:
-    """Open the key that the form chose: a test key, a remote one, or an uploaded file."""
     from office.papers.signing.keys.file import FileKey, trial_key  # loads cryptography
 
     way, url = request.form.get("way"), occasion.settings.signing_remote_url

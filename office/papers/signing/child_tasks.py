@@ -112,7 +112,6 @@ def complete_signature(
     chain: tuple[bytes, ...],
     occasion: Occasion,
 ) -> bytes:
-    """Return the PDF with the key's signature put into the prepared gap."""
     from office.papers.signing.pdf import certificates, pades
 
     return pades.finish(pdf, half, signature, certificates.load_chain(chain), occasion.settings)

@@ -63,7 +63,6 @@ class Signing:
         return save_file(self.office, self.settings, BytesIO(content), self.now)
 
     def picture(self, connection: Connection, holder: str) -> bytes:
-        """Return the picture that is stored under a key, or no bytes."""
         digest = connection.scalar(select(pictures.c.file).filter_by(holder=holder))
         return self.read(digest) if digest else b""
 
@@ -80,7 +79,6 @@ class Signing:
         return SigningStep(paper_id, pdf, (Stamp(signer.field, Look.PERSON, picture=picture),))
 
     def _issuing(self, connection: Connection, paper: OutgoingPaper, pdf: str) -> SigningStep:
-        """Return the step that puts number, date and seal on a paper."""
         if paper.number:
             assert paper.day, "a number is taken together with its day"
             allotment = Allotment(paper.series, paper.number, paper.day, taken_as=paper.notation)

@@ -35,8 +35,6 @@ AWAITING_SIGNATURE = outgoing.c.state.in_((State.SIGNING, State.SIGNED)) | (
 
 
 class SignablePaper(Struct, frozen=True):
-    """An outgoing paper with its signers, and the rights that one user has to it."""
-
     row: OutgoingPaper
     signers: list[PaperSigner]
     person: str
@@ -58,7 +56,6 @@ class SignablePaper(Struct, frozen=True):
 
     @property
     def seal(self) -> str:
-        """The body whose seal issues it."""
         return seal_of(body_of(self.row.series))
 
     @property

@@ -45,7 +45,6 @@ def save(request: PageRequest) -> Response:
 
 
 def _editable_pictures(request: PageRequest) -> dict[str, str]:
-    """Return the keys of the pictures that the user may change, by their name in the form."""
     own = {"hand": picture_key(request.session.person)}
     if not request.user.roles & ISSUERS:
         return own

@@ -20,8 +20,6 @@ class Place(Struct, frozen=True):
 
 
 class Layout(Struct, frozen=True):
-    """The sizes of a PDF's pages, and the places of its signature fields by name."""
-
     sizes: list[tuple[float, float]]  # of each page
     places: dict[str, Place]
     tested: bool  # a test certificate has signed

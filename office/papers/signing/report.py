@@ -82,7 +82,6 @@ class Signature(Struct, frozen=True, kw_only=True):
         ]
 
     def trust_problems(self, language: str) -> list[str]:
-        """Return the known reasons why the signer is not verified."""
         results = [text(language, "signing.weak_digest")] if self.weak_digest else []
         if self.missing_issuer:
             results.append(text(language, "signing.missing_issuer", issuer=self.missing_issuer))

@@ -89,7 +89,6 @@ def _path_for_owner(request: PageRequest, paper: SignablePaper) -> str:
 
 
 def send_back(request: PageRequest) -> Response:
-    """Ask why a paper is returned unsigned, then return it and notify its owner."""
     paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")
     if not paper.may_return:
         raise UserError("signing.not_your_turn", title=paper.title)

@@ -14,7 +14,6 @@ SCALE_X, SCALE_Y, DOT = WIDTH / charts.WIDTH, 1.6, 9
 
 
 def debts_png(caption: str, debts: list[Debt]) -> bytes:
-    """Draw a bar for each body, as long as its number of overdue cases."""
     rows = tuple((debt.name, debt.cases, str(debt.cases)) for debt in debts)
     bars = Image.open(io.BytesIO(png_of(Chart("", caption, rows))))
     picture = _captioned(caption, bars.height)

@@ -34,7 +34,6 @@ class Difference(NamedTuple):
 
 
 def cases_behind(figures: Figures, work: Work, period: Period) -> Cases:
-    """Return the ids behind each figure of a period."""
     id = shape_of(work, figures.today).id
     queries = {
         str(category): figures.cases(work, period, category, id)

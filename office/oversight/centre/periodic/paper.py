@@ -198,7 +198,6 @@ def _results(frozen: FrozenReport, whole: Count) -> str:
 
 
 def _revision(revised: Revised, whole: Count) -> str:
-    """Return the paragraph that explains why the figures differ from an earlier report's."""
     earlier = {"day": format_value(localtime(revised.at).date()), "code": revised.code}
     why = differences.in_words(OFFICIAL, revised.differences)
     sentences = [

@@ -112,7 +112,6 @@ def freeze(request: PageRequest) -> Response:
 
 
 def report_page(request: PageRequest) -> Response:
-    """Show a report, and whether today's figures still agree with it."""
     report = get_or_404(request.db, StoredReport, parse_id(request.path["id"]))
     frozen = snapshot.decode_report(report.frozen)
     period, scope = parse_period(frozen.period, request.today), parse_scope(frozen.scope)

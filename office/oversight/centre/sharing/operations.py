@@ -45,7 +45,6 @@ class Sent(NamedTuple):
 
 
 def shared_names(connection: Connection) -> list[str]:
-    """Return the totals that the commune has agreed to share with its present superior."""
     superior, given = superior_of(connection), connection.execute(select(consent)).first()
     return given.totals.split() if given and superior and given.superior == superior.code else []
 

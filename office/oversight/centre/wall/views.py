@@ -90,7 +90,6 @@ def _home(request: PageRequest) -> str:
 
 
 def _on_wall(request: PageRequest, path: str) -> str:
-    """Turn the URL of a list at the desk into that of the same list on the wall."""
     return path.replace(LIST, f"{_home(request)}/list", 1)
 
 

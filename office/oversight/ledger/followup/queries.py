@@ -111,8 +111,6 @@ def _settled_on(supervision: SupervisionOutcome) -> date:
 
 
 class FiledReport(Record, frozen=True):
-    """A report's copy in a dossier, with the fingerprint of its content."""
-
     fingerprint: str
     document: int
     item: str

@@ -219,7 +219,6 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
 
 
 def _decide(tx: Change, relation: Relation, what: str, target: str) -> None:
-    """Confirm, unconfirm or remove a relation, or choose the act that it means."""
     if what == "choose":  # the session's record stays as it is; a link names the act it means
         chosen = or_404(next((act for act in relation.candidates if act.key == target), None))
         values = {"resolution": relation.source, "kind": relation.kind, "target": chosen.key}

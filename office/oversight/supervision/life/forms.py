@@ -37,7 +37,6 @@ REDATES = {name: f"life.redates_{name}" for name in (KEEPS_DATES, *OWN_DATES)}
 
 
 def _name(field: Field, year: str) -> Name:
-    """Parse a field as the number of one of the council's resolutions."""
     try:
         return name_in(field.data, year)
     except UserError as error:

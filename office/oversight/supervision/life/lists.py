@@ -75,7 +75,6 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
 
 
 def _read_filter(raw_query: str) -> tuple[set[str], list[ActNumber]]:
-    """Split a typed query into its words and the act numbers in it."""
     rest = spell_numbers(clean_query(raw_query))
     found = list(find_numbers(rest))
     for span, _ in reversed(found):

@@ -27,7 +27,6 @@ class SectionStatus(Struct, frozen=True):
 
 
 def mark_text(act: Act, sections: Sequence[Section]) -> dict[str, list[MarkedBlock]]:
-    """Return each section's paragraphs and tables by its anchor."""
     return {
         section_anchor(position): list(_mark_section(act, section, position))
         for position, section in enumerate(sections)

@@ -50,8 +50,6 @@ class Mark(Struct, frozen=True):
 
 
 class _BoardDraft(Record, frozen=True):
-    """What the board of drafts records about a resolution before it is adopted."""
-
     id: int
     state: str
     registered_on: date | None
@@ -104,7 +102,6 @@ def of_articles(life: Life) -> ColumnElement[bool]:
 
 
 def _board_stages(draft: _BoardDraft) -> Marks:
-    """Yield the stages that the board of drafts records: proposed, postponed and rejected."""
     path = f"{DRAFTS}/{draft.id}"
     if draft.registered_on:
         yield Stage.PROPOSED, Mark(draft.registered_on, draft.registered_by, path)
@@ -130,7 +127,6 @@ def _dossier_stages(connection: Connection, session: int, items: set[str], reade
 
 
 def _enactment_stages(resolution: ResolutionWithText, *, issued: bool) -> Marks:
-    """Yield the days on which a resolution was passed, came into force and expired."""
     if adopted := adopted_on(resolution.locked):
         yield Stage.PASSED, Mark(adopted)
     if resolution.effective and issued:  # nothing is in force before its issue

@@ -106,7 +106,6 @@ def _summed(tallies: list[TaskTally]) -> dict[str, list[int]]:
 
 
 def _last_action(request: PageRequest) -> tuple[ActionSummary, str] | None:
-    """Return the user's last action for the undo strip, and the noun of what it changed."""
     result = (
         (get_action_summary(request.db, request, table), noun) for table, noun in TABLES.items()
     )
@@ -144,7 +143,6 @@ def every(request: PageRequest) -> Response:
 
 
 def load_life(connection: Connection, key: str) -> tuple[Effects, Life]:
-    """Return the act with this key, and the relations that concern it."""
     effects = Effects(connection, [key])
     return effects, life_of(connection, effects, key)
 

@@ -40,7 +40,6 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
 
 @cached_sql
 def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
-    """Select the visits between two days, with whether the actor may read and manage each."""
     rows = store.select_visits().add_columns(
         supervisions.c.overseer,
         permitted(actor, READ, supervisions).label("readable"),

@@ -24,7 +24,6 @@ from office.oversight.supervision.visits.tables import visits
 
 
 def _key(member: Mapping[str, str]) -> str:
-    """Return the value of a person's checkbox: their account, or a guest's name."""
     return member["person"] or member["name"]
 
 

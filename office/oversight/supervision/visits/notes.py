@@ -116,7 +116,6 @@ def keep_photo(site: Site, content: bytes) -> dict[str, str]:
 
 
 def keep_sizes(site: Site, photo: bytes, small: bytes) -> dict[str, str]:
-    """Store both sizes of a photo, and return their digests by column."""
     return {
         name: save_file(site.office, site.auth.settings, io.BytesIO(content), site.now())
         for name, content in (("photo", photo), ("small", small))

@@ -89,7 +89,6 @@ def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
 
 
 def _retire_earlier(tx: Change, audience: str, told: Mapping[str, Any]) -> None:
-    """Retire the notices by which an audience was last told of a visit."""
     retire_notices(
         tx.connection,
         tx.now,
@@ -127,7 +126,6 @@ def follow_undo(tx: Change, undone: list[Revision]) -> None:
 
 
 def _facts(visit: Visit, audience: str) -> str:
-    """Return a fingerprint of what an audience needs to know about a visit."""
     more = (visit.departure, visit.gathering, visit.programme, people_on(visit))
     shared = (str(visit.day), visit.place, visit.sites, visit.state == State.CANCELLED)
     return fingerprint_of((*shared, *more) if audience == GOING else shared)

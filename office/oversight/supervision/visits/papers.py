@@ -141,7 +141,6 @@ def _opening(site: Site, visit: Visit) -> Iterator[Paragraph]:
 def _record_text(
     t: Say, visit: Visit, grouped: dict[str, list[VisitEntry]], photos: Sequence[VisitEntry]
 ) -> Iterator[Paragraph]:
-    """Yield what was seen at each site, the host's view and the findings."""
     yield Paragraph(t("visits.paper_part_seen"), Style.PART)
     for number, (site, of_site) in enumerate(grouped.items(), 1):
         yield Paragraph(f"{number}. {site or t('visits.general')}", Style.HEADING)

@@ -96,7 +96,6 @@ def every(request: PageRequest) -> Response:
 
 @_for_the_writer
 def save(request: PageRequest) -> Response:
-    """Store one sending from the script, and return the entry as it now stands."""
     sent = _sending(request)
     return json_response(
         {"line": next(iter(_user_notes(request, _save(request, sent), key=sent.key)), None)}

@@ -10,8 +10,6 @@ EARLIEST_DAYS = 30  # a device that dates a note earlier before the visit has a 
 
 
 class State(StrEnum):
-    """What the office has decided."""
-
     OPEN = auto()
     CANCELLED = auto()
     CLOSED = auto()  # the record is fixed, and out to be signed

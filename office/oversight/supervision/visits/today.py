@@ -49,7 +49,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _member_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
-    """Yield what a member must do: go on the visit, or send the notes in their device."""
     stored, holder = visit.stored, visit.holders.get(request.session.person)
     was_notified = request.session.person in stored.told.get(GOING, {}).get("people", ())
     path = f"{store.OWN}/{stored.id}"
@@ -64,7 +63,6 @@ def _member_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
 
 
 def _owner_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
-    """Yield what the supervision's owner must do: notify people, or close or sign the record."""
     if visit.owes(HOST) or visit.owes(GOING):
         yield _todo(request, visit, "tell", visit.path, dated=True)
     elif visit.status in ("drafting", "awaited", "closed"):

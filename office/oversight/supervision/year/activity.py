@@ -53,7 +53,6 @@ def under_way(period: Period) -> ColumnElement[bool]:
 
 
 def _held_in(period: Period) -> ColumnElement[bool]:
-    """Return the condition that a post was held at some time in a period."""
     lasting = post.c.last_day.is_(None) | (post.c.last_day >= period.first)
     return (post.c.first_day <= period.last) & lasting
 
@@ -85,7 +84,6 @@ def carried_out_by(body: ProgrammeBody, period: Period) -> ColumnElement[bool]:
 
 
 def active_units(connection: Connection, period: Period) -> set[int]:
-    """Return the committees and groups that have a supervision to report for a period."""
     own = select(supervisions.c.unit).where(under_way(period), supervisions.c.unit.is_not(None))
     of_delegates = _through_groups(period).where(under_way(period))
     return {*connection.scalars(own), *(row.unit for row in connection.execute(of_delegates))}

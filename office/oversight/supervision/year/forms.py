@@ -92,8 +92,6 @@ class AdoptionForm(IssuedForm):
 
 
 class ChangeForm(PeriodForm):
-    """Moves an activity of an adopted programme to other days, or drops it."""
-
     change = ChoiceField(
         "year.change",
         {name: f"year.action_{name}" for name in (Action.MOVE, Action.DROP)},

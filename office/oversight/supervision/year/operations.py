@@ -315,7 +315,6 @@ def _adopt_by(tx: Change, programme: Programme, number: int, paper: OutgoingPape
 
 
 def annulled(tx: Change, paper: OutgoingPaper) -> None:
-    """Take back each decision that this paper adopted."""
     query = select(decisions).filter_by(outgoing=paper.id)
     for decision in fetch_all(tx.connection, ProgrammeDecision, query):
         take_back(tx, decision)

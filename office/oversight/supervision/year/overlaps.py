@@ -36,8 +36,6 @@ class Plan(NamedTuple):
 
 
 class Overlap(NamedTuple):
-    """A warning, with the title and page of what it is about."""
-
     words: str
     title: str
     path: str

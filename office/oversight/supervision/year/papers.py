@@ -40,7 +40,6 @@ def span(first: object, last: object) -> str:
 
 
 def parent_of(request: PageRequest, programme: Programme) -> tuple[str, str]:
-    """Return the label and address of the page to which a programme's papers lead back."""
     return f"{programme.body.name(request.user.language)}, {programme.year}", programme.path
 
 
@@ -58,7 +57,6 @@ def _describe(programme: Programme, proposal: ProgrammeProposal) -> str:
 
 
 def describe_change(programme: Programme, proposal: ProgrammeProposal) -> str:
-    """Return the sentence that describes how a proposal adds, moves or drops a line."""
     target = next((other for other in programme.proposals if other.id == proposal.target), proposal)
     return say(
         f"year.paper_{proposal.action}",
@@ -100,7 +98,6 @@ def draft_resolution(programme: Programme, council: str) -> Official:
 
 
 def _submission_text(programme: Programme) -> str:
-    """Return the text that submits the programme to the council, with all proposals."""
     proposed = (
         (proposal.title, proposal.proposer, say(f"year.state_{proposal.state}"))
         for proposal in sorted(programme.proposals, key=lambda proposal: proposal.title)
@@ -156,7 +153,6 @@ def _plan_row(line: Activity) -> tuple[str, ...]:
 
 
 def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the one plan for the council's and Standing Committee's programmes."""
     found = store.find_round(request.db, key)
     if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
         return None
@@ -183,7 +179,6 @@ def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def letter_paper(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the letter that asks for opinions on both draft programmes."""
     found = store.find_round(request.db, key)
     if found is None or not found[0].is_for_council(found[1]):
         return None

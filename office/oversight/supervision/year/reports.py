@@ -103,7 +103,6 @@ class ReportWriter:
         yield from table("year.heads_repeated", (row for row in times.most_common() if row[1] > 1))
 
     def _months_reported(self, programme: Programme) -> str:
-        """Return the months for which a body has issued its return."""
         months = {programme.subject("supervision_report", month): month for month in range(1, 13)}
         editions = last_editions(self._connection, months)
         issued = (key for key, edition in editions.items() if edition.state == PaperState.ISSUED)
@@ -138,7 +137,6 @@ class ReportWriter:
         return say("year.paper_not_begun")
 
     def _work(self, period: Period) -> Iterator[str]:
-        """Yield a table for each kind of work that the body did in a period."""
         held = activity.hearings_and_questioning(self._request.site, self._body, period)
         done = activity.other_work(self._connection, self._request.site, self._body, period)
         yield from _sections(
@@ -220,7 +218,6 @@ def _is_done_by(task: Task, day: date) -> bool:
 
 
 def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
-    """Return a numbered heading and a table for each kind of work that has rows."""
     filled = [(name, found) for name, rows in sections.items() if (found := list(rows))]
     lines = []
     for number, (name, found) in enumerate(filled, 1):

@@ -68,7 +68,6 @@ class Programme:
 
     @cached_property
     def adopted(self) -> dict[int, ProgrammeDecision]:
-        """The decisions that are adopted, by round."""
         return {number: decision for number, decision in self.decisions.items() if decision.day}
 
     @property
@@ -106,7 +105,6 @@ class Programme:
         return self.body.kind == COUNCIL and number == 0
 
     def subject(self, prefix: str, number: int) -> str:
-        """Return the subject of this body's paper of a kind, for a round or a month."""
         return f"{prefix}:{self.year}-{self.body.key}-{number}"
 
     def agenda_subject(self, number: int) -> str:
@@ -121,7 +119,6 @@ class Programme:
         return text(language, key, number=decision.notation, day=format_value(decision.day))
 
     def kept_by(self, actor: Actor) -> bool:
-        """Return whether somebody may decide on this programme and write its papers."""
         return may(actor, KEEP, {"unit": self.body.unit})
 
 

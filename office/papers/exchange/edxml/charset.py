@@ -48,7 +48,6 @@ def _within(source: IO[bytes], limit: int) -> Iterator[bytes]:
 
 
 def _beginning(head: bytes) -> tuple[str, int]:
-    """Return the encoding, and where the XML starts."""
     root, first = _ROOT.search(head), head.find(b"<")
     if first < 0:
         raise BadPackage("edxml.not_edxml")

@@ -157,7 +157,6 @@ class Document(Struct, frozen=True, kw_only=True):
 
     @property
     def revoked(self) -> tuple[DocumentReference, ...]:
-        """The documents that this one revokes, each once."""
         if self.business.purpose is not Purpose.REVOKE:
             return ()
         if self.business.about:

@@ -42,7 +42,6 @@ class Payload:
             self.broken = True
 
     def close(self) -> None:
-        """Decode what is left, adding any missing padding, and close the file."""
         self.mended |= bool(self._rest)
         if self._rest.strip("="):
             self.decode("=" * (4 - len(self._rest)))

@@ -91,7 +91,6 @@ def _is_status(header: Element) -> bool:
 def _fields(
     picker: Picker, header: Element, parts: dict[str, tuple[layout.Field, ...]]
 ) -> dict[str, Any]:
-    """Return the values that are present in these parts of the package, by attribute name."""
     result: dict[str, Any] = {}
     for name, fields in parts.items():
         for part in [header] if name == "MessageHeader" else picker.parts(name):

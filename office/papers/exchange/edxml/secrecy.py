@@ -40,7 +40,6 @@ def refuse_secret(root: Element) -> None:
 
 
 def _is_secrecy_mark(name: str, value: str) -> bool:
-    """Return whether this value, under this name, is a mark of secrecy."""
     key = re.sub("[_-]", "", key_of(name))
     if _FIELD.fullmatch(key):
         return not _OPEN.fullmatch(fold(value))

@@ -68,7 +68,6 @@ def _tree(message: Message) -> Element:
 
 
 def _attach(manifest: Element, encoded: Element, content_id: str, attachment: Attachment) -> None:
-    """Add an attachment's line to the manifest, and the element for its bytes."""
     label = {
         "ContentId": content_id,
         "ContentType": attachment.content_type or type_of(attachment.name),
@@ -90,7 +89,6 @@ class _Header:
         self._made = {"": element}
 
     def fill(self, path: str, fields: Iterable[layout.Field], holder: object) -> None:
-        """Write the holder's values for these fields below a path."""
         for field in fields:
             value = getattr(holder, field.name)
             if field.optional and not value:

@@ -88,7 +88,6 @@ class AxisEnd:
         self._ask("deleteAgency", Answer[object], code=code)
 
     def units(self) -> list[Agency]:
-        """Return our own entry and those of the bodies below us."""
         return self._ask("getSynchronizeUnit", Answer[list[Agency]])
 
     def _ask[Data](self, operation: str, shape: type[Answer[Data]], **asked: str) -> Data:

@@ -102,7 +102,6 @@ class EdocEnd(ABC):
         self._ask(Call("updateStatus", {"docid": package, "status": progress}))
 
     def sent(self, package: str, kind: Kind = "edoc") -> list[Transfer]:
-        """Return the state of one sent package for each of its recipients."""
         call = Call("getSentEdocList", _service(kind) | {self.sent_id_parameter: package})
         return [
             Transfer(entry.text("tocode"), entry.text("sendstatus"), entry.text("receivestatus"))

@@ -55,7 +55,6 @@ class Gateway:
         return request.path in (TOKEN_PATH, *self.routes) or "SystemCode" in request.headers
 
     def answer(self, request: Request, state: State, faults: Faults) -> Response:
-        """Issue a token, or check the request's token and scope and run its route."""
         if request.method != "POST":
             return wire.error_page(HTTPStatus.METHOD_NOT_ALLOWED)
         if request.path == TOKEN_PATH:

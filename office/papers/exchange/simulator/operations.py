@@ -55,7 +55,6 @@ def _send(call: Call) -> Delivery:
 
 
 def deliver_and_answer(state: State, faults: Faults, message: Message, package: IO[bytes]) -> str:
-    """Deliver a package and the made-up bodies' answers to it; return its id."""
     state.join(message.sender.id, message.sender.name)
     key = _deliver(state, faults, message, package)
     for answer in answers(message, localtime(machine_time()), state.reply_number):
@@ -84,7 +83,6 @@ def _agencies(call: Call) -> list[Agency]:
 
 
 def _units(call: Call) -> list[Agency]:
-    """Return the caller's own entry, and those of the bodies below it."""
     return [agency for agency in call.state.agencies() if call.organ in (agency.code, agency.pcode)]
 
 

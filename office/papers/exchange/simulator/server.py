@@ -163,7 +163,6 @@ class _Handler(BaseHTTPRequestHandler):
         return Response(msgspec.json.encode(Answer(result)))
 
     def _has_token(self) -> bool:
-        """Return whether a request in our own protocol has the token and names a valid sender."""
         token = self.server.token
         given = self.headers.get("Authorization", "").encode()
         known = not token or hmac.compare_digest(given, f"Bearer {token}".encode())

@@ -101,7 +101,6 @@ class State:
         self._run("DELETE FROM agencies WHERE code = ?", (code,))
 
     def deliver(self, message: Message, package: IO[bytes]) -> str:
-        """Store a package for each of its recipients, and return its id."""
         stored = [code for code in message.recipients if not is_generated(code, self.generated)]
         if unknown := [code for code in stored if self.agency(code) is None]:
             raise Rejected("simulator.unknown", organs=", ".join(sorted(unknown)))

@@ -37,7 +37,6 @@ class System(Struct, frozen=True):
             self.state.join(organ)
 
     def send(self, package: bytes, kind: str, sender: str | None = None) -> Fields:
-        """Check and deliver a package from one of the system's bodies, and answer with its id."""
         message = _addressed(read(package))
         require(kind == kind_of(message), "messagetype")
         require(sender in (None, message.sender.id), "from")
@@ -47,7 +46,6 @@ class System(Struct, frozen=True):
         return {"DocId": deliver_and_answer(self.state, self.faults, message, BytesIO(package))}
 
     def received(self, kind: str) -> list[Fields]:
-        """List the packages of one kind that wait for the system's bodies."""
         copies = self.state.copies_for(self.organs, kind, settled=self.faults.repeat)
         if self.faults.reorder:
             copies.reverse()

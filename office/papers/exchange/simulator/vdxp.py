@@ -43,7 +43,6 @@ def is_for(request: Request) -> bool:
 
 
 def answer(request: Request, state: State, faults: Faults, secret: str) -> Response:
-    """Check a request's method, signature, content type and body, and run its operation."""
     if (operation := OPERATIONS.get(request.path.removeprefix(BASE))) is None:
         return wire.error_page(HTTPStatus.NOT_FOUND)
     if request.method != operation.method:

@@ -275,7 +275,6 @@ class BatchRun:
         return self._signing().task(item.paper, item.pdf)
 
     def _is_done(self, task: SigningStep) -> bool:
-        """Return whether the register already has this step's result."""
         if task.allotment:
             query = select(outgoing.c.id).filter_by(
                 id=task.paper, state=State.ISSUED, by_hand=False
@@ -325,7 +324,6 @@ class BatchRun:
             connection.execute(batches.update().filter_by(id=self.batch.id).values(values))
 
     def _enter(self, phase: Phase, **values: object) -> None:
-        """Move the batch to a phase, and clear its error."""
         with self.job.office.connect() as connection:
             now = queue_time(connection)
         self._set(phase=phase, since=now, error=None, **values)
@@ -380,7 +378,6 @@ def _advance(job: Job[SignArgs]) -> None:
 
 
 def _stopped(connection: Connection, args: SignArgs, _: Outcome | None) -> None:
-    """End a batch whose job was stopped."""
     _end_and_notify(connection, args.batch, UserError("mobile.interrupted"))
 
 

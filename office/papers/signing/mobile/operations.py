@@ -66,7 +66,6 @@ def link(request: PageRequest, seal: str, holder: Holder) -> Account:
 
 
 def start_batch(request: PageRequest, shown: list[tuple[str, str]]) -> str:
-    """Start a batch for the editions that the form showed, and return its page."""
     person = request.session.person
     editions = {paper: pdf for raw_id, pdf in shown if (paper := parse_id(raw_id))}
     ready = _unchanged(request, editions)

@@ -47,7 +47,6 @@ def is_set_up(name: str, settings: Settings) -> bool:
 
 
 def offered(settings: Settings) -> dict[str, str]:
-    """Return the titles of the services that are set up, by name."""
     return {name: title for name, title in NAMES.items() if is_set_up(name, settings)}
 
 

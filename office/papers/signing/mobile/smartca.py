@@ -85,7 +85,6 @@ class SmartCA:
         return request
 
     def poll(self, request: str, labels: Sequence[str]) -> dict[str, bytes]:
-        """Return the signatures that have been given so far, by label."""
         data = self._post(f"v1/signatures/sign/{quote(request)}/status", None)
         values = {entry.doc_id: entry.signature_value for entry in data.signatures or ()}
         return {label: decode_base64(values[label]) for label in labels if values.get(label)}

@@ -71,7 +71,6 @@ class _Sheet(A4PdfWriter):
         self._picture, self._picture_box, self._ink = picture, (0.0, 0.0, width, height), BLACK
 
     def person(self, who: list[Line], time: str) -> None:
-        """Draw a person's signature: the picture of their handwriting, then name and time."""
         self._ink, top = BLUE, self.h * 0.6 if self._picture else 0
         self._picture_box = (0, 0, self.w, top)
         # The seal takes the left third of the last signature.
@@ -79,7 +78,6 @@ class _Sheet(A4PdfWriter):
         self._write([*who, (time, False)], (left, top, self.w - left, self.h - top), 9, "L")
 
     def seal(self, who: list[Line], time: str) -> None:
-        """Draw the time and the seal: its picture, or else two rings around the name."""
         self._ink, side = RED, min(SEAL, self.w, self.h - CAPTION)
         left, top = self.w - side, CAPTION
         self._picture_box = (left, top, side, side)

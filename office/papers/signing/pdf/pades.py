@@ -105,7 +105,6 @@ def with_proofs(
 
 
 def check_time_server(settings: Settings) -> None:
-    """Get a time stamp for a made-up signature, and verify it as for a real one."""
     chain = load_chain(trial_key("").chain())
     signer = _signer(chain, b"test")
 

@@ -47,7 +47,6 @@ def area_of(owner: Any, key: str) -> float:
 
 
 def overlaps(first: Any, second: Any) -> bool:
-    """Whether two widgets of one page share some area."""
     if not (area_of(first, "/Rect") and area_of(second, "/Rect")):
         return False
     left, bottom, right, top = zip(_box(first, "/Rect"), _box(second, "/Rect"), strict=True)

@@ -32,7 +32,6 @@ class SimulatedPlugin:
 
     @contextmanager
     def running(self, tls: SSLContext | None = None) -> Iterator[str]:
-        """Listen on a free port, and yield the address."""
         origins = [re.compile(LOCAL)]
         with serve(self.handle, "127.0.0.1", 0, ssl=tls, origins=origins, logger=log) as server:
             Thread(target=server.serve_forever, name="signing-plugin", daemon=True).start()
@@ -84,7 +83,6 @@ class SimulatedPlugin:
         return bytes(signed.getvalue())
 
     def upload(self, url: str, pdf: bytes) -> dict[str, Any]:
-        """Post a signed file to the hub, and return the reply's fields that name it."""
         files = {"uploadfile": ("signed.pdf", pdf, "application/pdf")}
         reply = json.loads(_http("POST", url, files=files))
         if reply["Status"] is not True:
@@ -92,7 +90,6 @@ class SimulatedPlugin:
         return {"FileName": reply["FileName"], "FileServer": reply["FileServer"]}
 
     def _call(self, path: str, message: str) -> dict[str, Any]:
-        """Do what a message asks: give the certificate, sign a digest, or sign a whole file."""
         certificate = b64encode(self.token().chain()[0]).decode()
         if (path, message) == ("/GetCertInfo", "get_cert_info"):
             return {"CertInfo": {"Base64Data": certificate}}

@@ -24,7 +24,6 @@ def show(request: PageRequest) -> Response:
 
 
 def report(request: PageRequest) -> Response:
-    """Record the result of a test of the plug-in, and tell the page whose certificate it has."""
     return json_step(request, partial(_report, request))
 
 
@@ -34,7 +33,6 @@ def require_plugin(request: PageRequest) -> None:
 
 
 def _report(request: PageRequest) -> ScriptAnswer:
-    """Record whether the plug-in worked, and return a sentence that names its certificate."""
     require_plugin(request)
     try:
         certificate = _certificate(request)
