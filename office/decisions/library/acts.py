@@ -1,9 +1,4 @@
-"""Loads acts, such as resolutions and laws, with their legal status on a day.
-
-A relation is what one act does to another, such as amending or repealing it. It is only proposed
-until a clerk confirms it. A place is an article, a clause or a point of an act. An act's key is
-`12` for a resolution of a session here, and `n12` for an entered act, which was typed or imported.
-"""
+"""Loads acts, such as resolutions and laws, with their legal status on a day."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -81,7 +76,6 @@ def entered_id(key: str) -> int:
 
 
 def status_key(status: str) -> str:
-    """Return the translation key of a status's label."""
     return f"resolutions.force_{status}"
 
 
@@ -100,7 +94,6 @@ def load_acts(connection: Connection, keys: Iterable[str], day: date) -> dict[st
 
 
 def describe_act(effects: Effects, act: IssuedResolution, day: date) -> Act:
-    """Combine an act's entry in the register with its status and relations on a day."""
     issuer, (first, last) = effects.issuer_of(act), effects.days(act, day)
     return Act(
         key=act.key,
@@ -131,7 +124,6 @@ def resolve(connection: Connection, citation: Citation, issuer: str | None = "")
 
 
 def cited_reference(citation: Citation) -> Reference:
-    """Turn a citation into the reference by which the register looks an act up."""
     year = citation.year or (citation.day.year if citation.day else 0)
     return Reference(citation.number, year, citation.issuer, citation.day, citation.name)
 

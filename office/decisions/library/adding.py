@@ -1,9 +1,4 @@
-"""Adds an imported act to the register, with its text and the relations that it proposes.
-
-A relation is what one act does to another, such as amending or repealing it. An "other text" is a
-different text that was imported under the number of a known act. It waits for a clerk to choose
-between the two. A `kept` act is a resolution that was adopted at a session here.
-"""
+"""Adds an imported act to the register, with its text and the relations that it proposes."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -53,16 +48,12 @@ class Added(NamedTuple):
 
 
 class TextSource(NamedTuple):
-    """The columns that say where a text came from."""
-
     file_name: str
     file: str | None
     text_digest: str
 
 
 class ActFacts(NamedTuple):
-    """The facts that tell an act from others without reading its text."""
-
     number: str
     issuer: str
     day: date | None
@@ -117,7 +108,6 @@ def find_stored(connection: Connection, file: str | None, text: str | None = Non
 
 
 def insert_act(tx: Change, parsed: ParsedAct, source: TextSource) -> str:
-    """Add an unchecked act to the register, and return its key."""
     issuer = stored_issuer(tx.connection, parsed.issuer)
     facts = {
         "title": parsed.title or source.file_name,
@@ -148,7 +138,6 @@ def store_reading(tx: Change, key: str, parsed: ParsedAct) -> None:
 
 
 def _repeat_of_other_text(key: str, state: str) -> Added:
-    """Return the outcome for a text that repeats an act's other text in this state."""
     return Added(key, Outcome.DIFFERS if state == WAITING else Outcome.DUPLICATE)
 
 

@@ -1,9 +1,6 @@
 """Reads which provisions of a text set first and last days, and which reword other acts.
 
 Each text is read by itself, so the order in which acts are imported makes no difference.
-
-A date provision says when an act, or a part of it, starts or stops applying. A rewording is an
-amendment to another act, which may change those days.
 """
 
 import re

@@ -1,10 +1,4 @@
-"""Stores what makes an act doubtful, also when that is found after a clerk has checked it.
-
-A doubt is a code, such as `no_number`, for something that a clerk should check. A question is a
-sentence about legal force that a clerk may have to read, because the parser did not fully
-understand it. Its leftover words are those that the parser could not explain. A relation is what
-one act does to another, such as amending or repealing it.
-"""
+"""Stores what makes an act doubtful, also when that is found after a clerk has checked it."""
 
 from collections.abc import Iterable, Sequence
 
@@ -78,7 +72,6 @@ def load_questions(connection: Connection, key: str) -> list[Question]:
 
 
 def load_unclear(connection: Connection, key: str) -> list[str]:
-    """Return only the sentences of `load_questions`."""
     return [question.sentence for question in load_questions(connection, key)]
 
 
@@ -111,18 +104,15 @@ def _load_all_questions(connection: Connection, key: str) -> list[Question]:
 
 
 def load_doubts(connection: Connection, key: str) -> list[str]:
-    """Return the codes of an act's doubts, also those that a clerk has already seen."""
     table, id = _row_of(key)
     return (connection.scalar(select(table.c.doubts).filter_by(id=id)) or "").split()
 
 
 def _row_of(key: str) -> tuple[Table, int]:
-    """Return the table and the id of the row that holds an act's doubts."""
     return own_readings if key.isdecimal() else entered, entered_id(key)
 
 
 def _drop_unclear_doubt(tx: Change, key: str) -> None:
-    """Remove an act's doubt that a sentence about force is unclear."""
     if UNCLEAR in (codes := load_doubts(tx.connection, key)):
         rest = [code for code in codes if code != UNCLEAR]
         tx.update(*_row_of(key), doubts="" if rest == [AFTER_CHECK] else " ".join(rest))

@@ -1,9 +1,4 @@
-"""Explains an act's legal status, such as "repealed", by quoting the sentences that cause it.
-
-The office, the tablets and the portal show these grounds behind a status badge. A place is an
-article, a clause or a point of an act. A relation is what one act does to another, such as amending
-or repealing it. A lapse is a related act's loss of force.
-"""
+"""Explains an act's legal status, such as "repealed", by quoting the sentences that cause it."""
 
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date
@@ -87,8 +82,6 @@ def load_grounds(connection: Connection, act: Act, asked: str, audience: Audienc
 
 
 class _GroundsFinder:
-    """Collects the grounds of one place in an act, for one audience."""
-
     def __init__(
         self, connection: Connection, act: Act, audience: Audience, place: Place, annex: int
     ) -> None:

@@ -1,9 +1,4 @@
-"""Keeps the library's search index in step with the register of acts.
-
-A passage is a stored piece of an act's text, at most one article long. A background job gives new
-passages a vector for search by meaning. An entered act was typed or imported into the register, not
-adopted at a session here.
-"""
+"""Keeps the library's search index in step with the register of acts."""
 
 from contextlib import suppress
 from datetime import timedelta

@@ -1,8 +1,4 @@
-"""Lists acts and search results as dictionaries, for the command line to print.
-
-A passage is a stored piece of an act's text, at most one article long. A relation is what one act
-does to another, such as amending or repealing it.
-"""
+"""Lists acts and search results as dictionaries, for the command line to print."""
 
 from datetime import date
 from typing import Any
@@ -65,7 +61,6 @@ def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[di
 
 
 def _describe(act: Act, status: str) -> dict[str, Any]:
-    """Return the fields that both listings give of an act."""
     return {
         "key": act.key,
         "file": act.file_name,
@@ -78,7 +73,6 @@ def _describe(act: Act, status: str) -> dict[str, Any]:
 
 
 def _relation(relation: Relation) -> dict[str, Any]:
-    """Return the fields that the listing gives of a relation."""
     return {
         "kind": _NAMES.get(relation.kind, relation.kind),
         "kind_label": text(terminal_language(), f"resolutions.kind_{relation.kind}"),

@@ -1,8 +1,4 @@
-"""Carries out a clerk's choice between an act's text and another one under the same number.
-
-The clerk keeps the current text, takes the other one, or keeps both as separate acts. A stage is a
-dated step in an act's life, such as taking effect or expiring.
-"""
+"""Carries out a clerk's choice between an act's text and another one under the same number."""
 
 from collections.abc import Callable
 from datetime import date, timedelta
@@ -65,7 +61,6 @@ class OtherText(Struct, frozen=True):
 
 
 def load_other_text(connection: Connection, id: int) -> OtherText:
-    """Return the other text with this id, or raise NotFound."""
     row = or_404(connection.execute(select(other_texts).filter_by(id=id)).first())
     return convert(row, OtherText, from_attributes=True)
 
@@ -161,7 +156,6 @@ def _update(tx: Change, other: OtherText, **values: Any) -> None:
 
 
 def _load_facts(connection: Connection, key: str) -> RegisterFacts:
-    """Return what the register now says of an entered act."""
     query = select(*entered.c["title", "kind", "day", "period_end"])
     row = connection.execute(query.filter_by(id=entered_id(key))).one()
     marked = select(*stages.c["stage", "day"]).filter_by(resolution=key)
@@ -171,7 +165,6 @@ def _load_facts(connection: Connection, key: str) -> RegisterFacts:
 
 
 def _facts_in(parsed: ParsedAct) -> dict[str, Any]:
-    """Return the fields of `RegisterFacts` as a text gives them."""
     last = parsed.expires
     ends = last + timedelta(days=1) if last and last < date.max else None
     days = parsed.day, parsed.period_end, parsed.effective, ends

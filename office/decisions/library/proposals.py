@@ -1,9 +1,4 @@
-"""Stores the relations that were read from an act's text, for a clerk to decide.
-
-A relation is what one act does to another, such as amending or repealing it. It is a row of
-`links`, and stays a proposal until a clerk confirms it. The reader is the parser of acts; an
-earlier reader is that of an older release.
-"""
+"""Stores the relations that were read from an act's text, for a clerk to decide."""
 
 from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING, NamedTuple
@@ -141,7 +136,6 @@ def _load_stored(connection: Connection, key: str) -> Iterator[_StoredRelation]:
 
 
 def _insert(tx: Change, key: str, relation: ProposedRelation) -> None:
-    """Store a proposed relation with the passage from which it was read."""
     to = cited_reference(relation.citation)
     id = tx.insert(
         links,

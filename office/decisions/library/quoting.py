@@ -1,8 +1,4 @@
-"""Finds a sentence or a relation in the stored text, so that only that text is ever quoted.
-
-A relation is what one act does to another, such as amending or repealing it. A place is an article,
-a clause or a point of an act. A wording is the new text that an amendment quotes.
-"""
+"""Finds a sentence or a relation in the stored text, so that only that text is ever quoted."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import takewhile

@@ -1,9 +1,4 @@
-"""Parses again, once, the acts that an earlier release stored. A clerk's decisions stay.
-
-A relation is what one act does to another, such as amending or repealing it. Its origins are the
-provisions that order it. A doubt is a code, such as `no_number`, for something that a clerk should
-check. A stage is a dated step in an act's life, such as taking effect.
-"""
+"""Parses again, once, the acts that an earlier release stored. A clerk's decisions stay."""
 
 import logging
 from collections.abc import Mapping, Sequence

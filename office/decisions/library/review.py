@@ -1,10 +1,4 @@
-"""What a person decides about imported acts and their proposed relations.
-
-A relation is what one act does to another, such as amending or repealing it. The parser proposes
-it, and a clerk confirms or rejects it. Its target is the act that it changes, and its candidates
-are the acts that fit the citation. An entered act was typed or imported into the register, not
-adopted at a session here.
-"""
+"""What a person decides about imported acts and their proposed relations."""
 
 from collections.abc import Collection
 from textwrap import shorten
@@ -108,7 +102,6 @@ def refuse_if_text_waits(connection: Connection, key: str) -> None:
 
 
 def load_other_files(connection: Connection, key: str) -> list[str]:
-    """Return the digests of the files of an act's other texts."""
     return list(filter(None, connection.scalars(select(other_texts.c.file).filter_by(act=key))))
 
 
@@ -131,7 +124,6 @@ def load_relations(connection: Connection, ids: Collection[int]) -> list[Relatio
 
 
 def load_passages(connection: Connection, ids: Collection[int]) -> dict[int, str]:
-    """Return the words from which these relations were proposed, by id."""
     rows = connection.execute(select(link_passages).where(link_passages.c.id.in_(ids)))
     return {row.id: row.text for row in rows}
 

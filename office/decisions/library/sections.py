@@ -48,7 +48,6 @@ class Section(Struct, frozen=True):
 
 
 def section_anchor(position: int) -> str:
-    """Return the id that every page of an act gives to its section at this position."""
     return f"s{position}"
 
 
@@ -132,7 +131,6 @@ class _Splitter:
         return (self._ended or announced) and self._restarts(position)
 
     def _begins_annex(self, position: int) -> bool:
-        """Return whether the line at this position is the title of an annex."""
         text = self._lines[position]
         if self._restarts(position) and _OWN_TITLE.match(text):
             return True

@@ -1,9 +1,4 @@
-"""The texts of acts and their indexes. They are not logged, so that a text can be erased.
-
-An act is a legal document, such as a resolution or a law. A passage is a stored piece of an act's
-text, at most one article long. Its terms are the words under which it is found, and its vector
-serves search by meaning.
-"""
+"""The texts of acts and their indexes. They are not logged, so that a text can be erased."""
 
 from sqlalchemy import JSON, Column, ForeignKey, Integer, LargeBinary, Table, Text
 

@@ -1,9 +1,4 @@
-"""Stores the text of an act as passages, and keeps their index current.
-
-A passage is a few paragraphs of one section, and is what a search finds. Its terms are the words
-under which it is indexed. `act` is an act's key: `12` for a resolution of a session here, `n12` for
-a typed or imported act.
-"""
+"""Stores the text of an act as passages, and keeps their index current."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -180,7 +175,6 @@ def _store_terms(connection: Connection, terms: dict[int, str]) -> None:
 
 
 def load_title(connection: Connection, act: str) -> tuple[str, str]:
-    """Return an act's number and title."""
     table = texts if act.isdecimal() else entered
     query = select(table.c.notation, table.c.title).filter_by(id=int(act.lstrip("n")))
     number, title = connection.execute(query).first() or ("", "")
@@ -218,7 +212,6 @@ def _split_passages(paragraphs: Sequence[str]) -> Iterator[str]:
 
 
 def _index_later(job: Job[ActArgs]) -> None:
-    """Index the rest of a long act, as a background job."""
     index_rest(job.office, job.args.act)
 
 

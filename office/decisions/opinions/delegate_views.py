@@ -1,8 +1,4 @@
-"""A delegate answers a form until its deadline, and reads the result that the office passes on.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. Its result is submitted to the council's leaders, or shared with all who were asked.
-"""
+"""A delegate answers a form until its deadline, and reads the result that the office passes on."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response

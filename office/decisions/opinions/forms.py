@@ -1,7 +1,7 @@
 """The form in which a clerk writes an opinion form.
 
-An opinion form is a question that the office sends to all delegates. `most` is how many options one
-person may choose, and `proposed` how many of the most chosen the result proposes.
+`most` is how many options one person may choose, and `proposed` how many of the most chosen the
+result proposes.
 """
 
 import re
@@ -33,7 +33,6 @@ class OptionsField(LongTextField):
         return options
 
     def format(self, value: Any) -> str:
-        """Return the options as the field shows them, one on each line."""
         return "\n".join(value or ())
 
 
@@ -57,17 +56,14 @@ class InquiryForm(Form):
     hour = HourField("opinions.hour", default="17:00")
 
     def validate_most(self, field: Field) -> None:
-        """Refuse a limit below one or above the number of options."""
         if not 1 <= field.data <= max(len(self.options.data), 1) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def validate_proposed(self, field: Field) -> None:
-        """Refuse to propose more options than there are."""
         if field.data > len(self.options.data) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def row(self) -> dict[str, object]:
-        """Return the column values of `forms` for what was typed."""
         typed = dict(self.data)
         deadline = deadline_of(typed.pop("day"), typed.pop("hour"))
         numbers = {"deadline": deadline, "proposed": typed["proposed"] or 0}
@@ -81,7 +77,6 @@ def deadline_of(day: date, hour: str) -> int:
 
 
 def as_typed(inquiry: Inquiry) -> dict[str, object]:
-    """Return the values that fill `InquiryForm` for a stored form."""
     then = localtime(inquiry.deadline)
     plain = {name: getattr(inquiry, name) for name in ("question", "about", "options", "most")}
     return plain | {

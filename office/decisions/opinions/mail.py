@@ -1,9 +1,4 @@
-"""The letters of an opinion form: the request, reminders, the result and a withdrawal.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. The letters are e-mails, and an occasion says which one is meant. A result is `SUBMITTED`
-to the council's leaders, or `SHARED` with all who were asked.
-"""
+"""The letters of an opinion form: the request, reminders, the result and a withdrawal."""
 
 from datetime import timedelta
 from functools import partial
@@ -30,12 +25,10 @@ REQUEST, SUBMITTED, SHARED, WITHDRAWN = "request", "submitted", "shared", "withd
 
 
 def mailing(inquiry: Inquiry) -> Mailing:
-    """Return the object that sends a form's letters and tracks their delivery."""
     return Mailing(LETTERS, inquiry.id, inquiry.own_path)
 
 
 def remind(connection: Connection, settings: Settings, inquiry: Inquiry, now: int) -> None:
-    """Mail a reminder to the delegates who have not answered."""
     silent = result_of(inquiry, queries.answers_to(connection, inquiry)).silent
     today = localtime(now).date()
     mailing(inquiry).send(connection, settings, reminder_of(today), silent, today)

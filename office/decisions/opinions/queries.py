@@ -1,8 +1,4 @@
-"""Reads forms and answers.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. Its roster lists the delegates who were asked.
-"""
+"""Reads forms and answers."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -26,7 +22,6 @@ SENT = forms.c.sent_at.is_not(None) & forms.c.withdrawn_at.is_(None)
 def inquiries(
     connection: Connection, today: date, *conditions: ColumnElement[bool], limit: int | None = 50
 ) -> list[Inquiry]:
-    """Return the forms that meet all conditions, the newest first."""
     query = select(forms).where(*conditions).order_by(forms.c.id.desc()).limit(limit)
     found = [convert(row, Inquiry, from_attributes=True) for row in connection.execute(query)]
     mandates = Mandates(connection)
@@ -44,14 +39,12 @@ def _without_leavers(inquiry: Inquiry, mandates: Mandates, today: date) -> Inqui
 
 
 def inquiry_of(connection: Connection, id: int, today: date) -> Inquiry:
-    """Return the form with this id, or raise NotFound."""
     for inquiry in inquiries(connection, today, forms.c.id == id):
         return inquiry
     raise NotFound
 
 
 def answers_to(connection: Connection, inquiry: Inquiry) -> dict[str, Answer]:
-    """Return a form's answers, by person."""
     rows = connection.execute(select(answers).filter_by(form=inquiry.id))
     return {row.person: Answer(tuple(row.chosen), row.remark) for row in rows}
 
@@ -65,7 +58,6 @@ def count_answers(connection: Connection, listed: Sequence[Inquiry]) -> Counter[
 
 
 def answered_by(connection: Connection, person: str) -> set[int]:
-    """Return the ids of the forms that a person has answered."""
     return set(connection.scalars(select(answers.c.form).filter_by(person=person)))
 
 
@@ -79,7 +71,6 @@ def sent_to(connection: Connection, person: str, today: date) -> list[tuple[Inqu
 
 
 def format_deadline(language: str, at: int) -> str:
-    """Format a time as its hour, weekday and date."""
     then = localtime(at)
     day = format_weekday(language, then.date(), 0)
     return text(language, "opinions.hour_of_day", hour=f"{then:%H:%M}", day=day)

@@ -1,10 +1,4 @@
-"""The life of a form, what makes an answer, and how answers add up.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. Its roster lists the delegates who were asked. The result proposes the most chosen
-options, as many as `proposed` says. It is passed on by submitting it to the council's leaders, or
-by sharing it with all who were asked.
-"""
+"""The life of a form, what makes an answer, and how answers add up."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -56,12 +50,10 @@ class Inquiry(Struct, frozen=True, kw_only=True):
         return Stage.LOCKED if passed_on or now >= self.deadline else Stage.OPEN
 
     def require(self, stage: Stage, now: int) -> None:
-        """Raise `UserError` unless the form is at this stage."""
         if self.stage(now) is not stage:
             raise UserError(f"opinions.is_{self.stage(now)}")
 
     def delegate(self, person: str) -> Delegate | None:
-        """Return a person's entry in the roster, or None if they were not asked."""
         return next((delegate for delegate in self.roster if delegate.id == person), None)
 
     @property
@@ -94,7 +86,6 @@ class Result(Struct, frozen=True, kw_only=True):
 
     @property
     def remarks(self) -> list[tuple[Delegate, str]]:
-        """The remarks, each with its author."""
         return [(who, answer.remark) for who, answer in self.given if answer.remark]
 
 

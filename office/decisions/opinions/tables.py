@@ -1,7 +1,4 @@
-"""Forms and their answers. Times are microseconds.
-
-A form is an opinion form: a question that the office sends to all delegates.
-"""
+"""Forms and their answers. Times are microseconds."""
 
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text, UniqueConstraint
 

@@ -1,8 +1,4 @@
-"""Opinion forms on the to-do page ("Việc hôm nay").
-
-A delegate has forms to answer. The office has results to pass on: to submit to the council's
-leaders, or to share with all who were asked.
-"""
+"""Opinion forms on the to-do page ("Việc hôm nay")."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -26,7 +22,6 @@ def today(request: PageRequest) -> list[Todo]:
 
 
 def _to_answer(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each open form that the user has yet to answer."""
     t, person = partial(text, request.user.language), request.session.person
     answered = queries.answered_by(request.db, person)
     for inquiry in queries.inquiries(

@@ -1,8 +1,4 @@
-"""The office words a form, sends it, follows the answers and passes the result on.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. Its roster lists the delegates who were asked.
-"""
+"""The office words a form, sends it, follows the answers and passes the result on."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -36,7 +32,6 @@ PATH = "/office/opinions"
 
 
 def new(request: PageRequest) -> Response:
-    """Show and save the form for a new draft."""
     form = InquiryForm(request.user.language, request.form or None)
     if request.form and form.accepted():
         id = run_idempotent(request, lambda tx: tx.insert(forms, **form.row()))
@@ -45,14 +40,12 @@ def new(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show the form that changes a draft."""
     inquiry = _get_inquiry(request.db, request)
     inquiry.require(Stage.DRAFT, request.now)
     return page(request, "form", form=InquiryForm(request.user.language, None, as_typed(inquiry)))
 
 
 def save(request: PageRequest) -> Response:
-    """Save the changes to a draft."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         inquiry = _get_inquiry(tx.connection, request)
         inquiry.require(Stage.DRAFT, request.now)
@@ -97,7 +90,6 @@ def act(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send a closed form's result as a DOCX."""
     inquiry = _get_inquiry(request.db, request)
     result = result_of(inquiry, queries.answers_to(request.db, inquiry))
     inquiry.require(Stage.LOCKED, request.now)
@@ -110,7 +102,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def page(request: PageRequest, template: str, **values: Any) -> Response:
-    """Render one of this package's templates."""
     format_deadline = partial(queries.format_deadline, request.user.language)
     return render(request, f"opinions/{template}.html", format_deadline=format_deadline, **values)
 
@@ -132,14 +123,12 @@ def _send(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
 
 
 def _submit(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
-    """Submit the result to the council's leaders."""
     tx.update(forms, inquiry.id, submitted_at=inquiry.submitted_at or request.now)
     leaders = [delegate for delegate in inquiry.roster if delegate.leads]
     _send_mail(tx, request, inquiry, mail.SUBMITTED, leaders)
 
 
 def _share(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
-    """Share the result's numbers with all who were asked."""
     tx.update(forms, inquiry.id, shared_at=inquiry.shared_at or request.now)
     _send_mail(tx, request, inquiry, mail.SHARED, inquiry.roster)
 
@@ -156,7 +145,6 @@ def _remind(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
 def _send_mail(
     tx: Change, request: PageRequest, inquiry: Inquiry, occasion: str, to: Sequence[Delegate]
 ) -> None:
-    """Queue an e-mail about a form to these delegates. `occasion` says which one."""
     settings, today = request.site.auth.settings, localtime(request.now).date()
     mail.mailing(inquiry).send(tx.connection, settings, occasion, to, today)
 

@@ -1,10 +1,6 @@
 """Keeps the roster's posts in line with the results of elections and reliefs from office.
 
 A result has "fallen" once it is annulled or replaced.
-
-The roster is the office's list of delegates and their posts. A decision is what one vote decided
-about one person, such as an election to a post. To enter it is to change the roster accordingly. A
-change is one logged, undoable transaction.
 """
 
 from collections.abc import Collection
@@ -114,7 +110,6 @@ def take_back_fallen(site: Site, user: ActingUser | None, number: int, meeting: 
 
 
 def _declarer(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
-    """Return who declared a vote's result."""
     declared = event.c.name.in_(DECLARATIONS) & (event.c.at == meeting.votes[vote].declared_at)
     return _author(site, number, declared)
 
@@ -127,7 +122,6 @@ def _annuller(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUse
 
 
 def _author(site: Site, number: int, which: ColumnElement[bool]) -> ActingUser:
-    """Return the actor of an event in a session's journal."""
     query = select(event.c.actor).where(event.c.meeting == number, which)
     with site.auth.engine.connect() as connection:
         return ActingUser(connection.scalar(query.limit(1)) or HUB_ACTOR, "")

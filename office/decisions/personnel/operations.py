@@ -1,9 +1,4 @@
-"""Files a draft resolution in a dossier, and erases the copies of a state secret.
-
-A dossier is the set of documents for an agenda item. A decision is what one vote decided about one
-person, such as an election to a post. A request for ratification is the paper that asks a higher
-authority to approve such decisions.
-"""
+"""Files a draft resolution in a dossier, and erases the copies of a state secret."""
 
 from collections.abc import Collection, Sequence
 

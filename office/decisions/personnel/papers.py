@@ -1,9 +1,4 @@
-"""Words the confirming resolution and the request for ratification.
-
-A decision is what one vote decided about one person, such as an election to a post. The council
-confirms it in a resolution. A request for ratification asks a higher authority to approve it. To
-relieve somebody is to remove them from a post.
-"""
+"""Words the confirming resolution and the request for ratification."""
 
 from collections.abc import Collection, Sequence
 
@@ -150,7 +145,6 @@ def _unconfirmed_posts(business: PersonnelBusiness, request: RatificationRequest
 
 
 def _bases(session: Session) -> tuple[str, str]:
-    """Return the two legal grounds that each paper cites."""
     council = council_of(session)
     return say("personnel.paper_basis_law"), say("personnel.paper_basis_rules", council=council)
 
@@ -190,7 +184,6 @@ def _with_term(session: Session, decision: Decision) -> str:
 
 
 def _article(meeting: Meeting, decision: Decision) -> str:
-    """Return the article of a resolution that states one decision."""
     values = {"post": _with_term(meeting.session, decision), "who": _who(meeting, decision)}
     if decision.action is Action.ELECT:
         return say("personnel.paper_elected", **values)

@@ -1,10 +1,4 @@
-"""A session's personnel business by agenda item, with what the office has done about it.
-
-A decision is what one vote decided about one person, such as an election to a post. It stands until
-its result is annulled or replaced, and has then fallen. Some must be ratified by a higher
-authority. The roster is the office's list of delegates and their posts. A personnel file is the
-papers that the law requires for such a vote, and the dossier is an item's stored documents.
-"""
+"""A session's personnel business by agenda item, with what the office has done about it."""
 
 from dataclasses import dataclass, field
 from datetime import date
@@ -109,7 +103,6 @@ class Matter:
 
     @property
     def key(self) -> str:
-        """The name of the matter in addresses."""
         return matter_key(self.item)
 
     def subject_of(self, filing: Filing) -> Subject:
@@ -286,7 +279,6 @@ class PersonnelBusiness:
             ]
 
     def _parts(self, connection: Connection, matter: Matter) -> list[Part]:
-        """Return the parts that a matter's personnel file needs or may have."""
         if not matter.item:
             return []
         titles = [

@@ -1,9 +1,4 @@
-"""Works out what a decision changes in the roster, and enters it.
-
-A decision is what one vote decided about one person, such as an election to a post. The roster is
-the office's list of delegates and their posts. A mandate is a person's term as a delegate, and the
-executive is the People's Committee.
-"""
+"""Works out what a decision changes in the roster, and enters it."""
 
 import re
 from collections.abc import Collection

@@ -1,8 +1,4 @@
-"""Reads a session's results as decisions about people, and says what the law asks after each.
-
-A relief is a vote that removes somebody from a post. To ratify is for a higher authority to approve
-a decision. The desk is the chair's console in the hall.
-"""
+"""Reads a session's results as decisions about people, and says what the law asks after each."""
 
 import re
 from collections.abc import Iterator
@@ -184,7 +180,6 @@ def read_decisions(meeting: Meeting) -> tuple[list[Decision], list[Vote]]:
 
 
 def _elected(meeting: Meeting, vote: Vote, outcomes: tuple[str, ...]) -> Iterator[Decision]:
-    """Yield a decision for each candidate whom a ballot elected."""
     election = meeting.elections[vote.election or ""]
     rows = zip(sheet_of(vote).lines, tally_of_sheet(vote).lines, outcomes, strict=True)
     for place, (line, counted, outcome) in enumerate(rows):
@@ -233,7 +228,6 @@ def _relieved(meeting: Meeting, vote: Vote, relief: Relief) -> Iterator[Decision
 
 
 def _day(meeting: Meeting, vote: Vote) -> date:
-    """Return the day on which a vote's result was declared."""
     return day_of(meeting.hours.of(vote.declared_at or 0))
 
 

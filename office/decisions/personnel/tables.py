@@ -1,9 +1,4 @@
-"""What the office adds to the results. A `decision` is the key of a `rules.Decision`.
-
-The results are those of elections and removals from office. A personnel file is the papers that the
-law requires for such a vote, and the dossier is an agenda item's stored documents. The roster lists
-the delegates and their posts.
-"""
+"""What the office adds to the results. A `decision` is the key of a `rules.Decision`."""
 
 from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
 

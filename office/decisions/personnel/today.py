@@ -1,10 +1,4 @@
-"""What is left to do after personnel votes: for the page, the session's checklist and Today.
-
-Today is each user's page of to-dos. A matter is the personnel business of one agenda item. A
-decision is what one vote decided about one person, such as an election to a post. It must be
-entered in the roster (the list of delegates and posts), and may need ratification by a higher
-authority.
-"""
+"""What is left to do after personnel votes: for the page, the session's checklist and Today."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -51,7 +45,6 @@ def _todo(
 
 
 def proposed(request: PageRequest, business: PersonnelBusiness) -> list[Decision]:
-    """Return the decisions that wait for this user to enter them in the roster."""
     if not request.user.may(KEEPERS) or business.wrongly_entered:
         return []
     is_administrator = Role.ADMINISTRATOR in request.user.roles
@@ -97,7 +90,6 @@ def _resolution_steps(
 def _ratification_steps(
     request: PageRequest, business: PersonnelBusiness, matter: Matter
 ) -> Iterator[Todo]:
-    """Yield the next step for each of a matter's requests for ratification."""
     for ratification in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
         detail = f"{ratification.authority}: {request_subject(ratification)}"
@@ -135,7 +127,6 @@ def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's next steps in each recent session that has decided on people."""
     for number, meeting in _recent_sessions(request):
         if read_decisions(meeting)[0]:
             business = PersonnelBusiness(request.db, number, meeting)
@@ -143,7 +134,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the session checklist's line on personnel business, if the session has any."""
     meeting = context.meeting
     announced = any(files_for(item.title) for item in meeting.items.values())
     if meeting.host or not context.roles & ORGANIZERS:

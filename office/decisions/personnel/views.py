@@ -1,10 +1,4 @@
-"""The page of a session's personnel business, and the answer to a request for ratification.
-
-A matter is the personnel business of one agenda item. A decision is what one vote decided about one
-person, such as an election to a post. It has fallen once its result is annulled or replaced.
-Ratification is a higher authority's approval. The roster lists the delegates and their posts, and
-the desk is the chair's console.
-"""
+"""The page of a session's personnel business, and the answer to a request for ratification."""
 
 from collections.abc import Callable
 from datetime import date
@@ -65,13 +59,11 @@ class AnswerForm(Form):
 
 
 def load(request: PageRequest) -> tuple[SessionContext, PersonnelBusiness]:
-    """Return the session in the path with its personnel business."""
     context = get_session(request)
     return context, PersonnelBusiness(request.db, context.number, context.meeting)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show each matter with its decisions and papers, and what they change in the roster."""
     context, business = load(request)
     names = accounts.names(request.site.auth)
     displaced = {
@@ -119,7 +111,6 @@ def _get_matter(request: PageRequest, business: PersonnelBusiness) -> Matter:
 
 @page_action
 def save_parts(request: PageRequest, context: SessionContext, business: PersonnelBusiness) -> None:
-    """Save which parts of a personnel file the office holds outside the dossier."""
     matter = _get_matter(request, business)
     offered = {part.name for part in matter.parts}
     of_item = {"session": context.number, "item": matter.item}
@@ -140,7 +131,6 @@ def save_parts(request: PageRequest, context: SessionContext, business: Personne
 
 @page_action
 def file_draft(request: PageRequest, context: SessionContext, business: PersonnelBusiness) -> None:
-    """File the draft resolution on the ticked decisions under the chosen item."""
     matter = _get_matter(request, business)
     ticked = set(request.form_lists.get("decision", ()))
     decisions = [decision for decision in matter.decisions if decision.key in ticked]
@@ -153,7 +143,6 @@ def file_draft(request: PageRequest, context: SessionContext, business: Personne
 
 
 def download_draft(request: PageRequest) -> Response:
-    """Send the draft resolution on a matter's decisions as a DOCX."""
     _, business = load(request)
     decisions = or_404(_get_matter(request, business).decisions or None)
     paper = papers.build_resolution(business.meeting, decisions, request.now)
@@ -277,7 +266,6 @@ def _save_answer(
 
 
 def load_request(request: PageRequest, key: str) -> PaperDraft | None:
-    """Draft the request for ratification with this key, if the user may read it."""
     number = parse_id(key.partition("-")[0])
     roles = request.user.roles_in(number)
     if not roles & READERS or number not in request.site.sessions.outlines():

@@ -1,9 +1,6 @@
 """A session's verified record, reduced to what its readers may know.
 
 Minutes, annexes and resolutions are made from this `Account` and from nothing else.
-
-The journal is the session's log of numbered events, and the export is its summary as plain records.
-An item is an entry on the agenda. A result stands until it is annulled or replaced by a later vote.
 """
 
 from datetime import datetime
@@ -88,8 +85,6 @@ class Roll(Struct, frozen=True, kw_only=True):
 
 
 class AmendmentRecord(Struct, frozen=True, kw_only=True):
-    """An amendment that was proposed to a draft, with its outcome."""
-
     id: str
     item: str
     place: str
@@ -132,8 +127,6 @@ class SheetWords(Struct, frozen=True, kw_only=True):
 
 
 class SummaryRecord(Struct, frozen=True, kw_only=True):
-    """The summary of a group's discussion."""
-
     number: int
     room: str  # its name
     item: str

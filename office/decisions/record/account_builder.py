@@ -1,8 +1,6 @@
 """Builds an account while a journal is verified, and leaves out what its readers may not know.
 
-An account is a session's verified record, reduced to what its readers may know. The open part of
-the record leaves out what happened behind closed doors; the whole part includes it. Of a secret
-item (a state secret), an account tells only its position on the agenda and its times.
+Of a secret item (a state secret), an account tells only its position on the agenda and its times.
 `visible_events` are the numbers of the journal events that may be disclosed.
 """
 
@@ -81,7 +79,6 @@ class AccountBuilder:
         self._declared_in: dict[str, Meeting] = {}
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         self.chronicle.see(step)
         self._rolls.see(step)
         event, number = step.event, step.stamp.number
@@ -234,7 +231,6 @@ class AccountBuilder:
         return only_listed(_open_export(whole, public, reader))
 
     def _events_on(self, items: frozenset[str]) -> frozenset[int]:
-        """Return the numbers of the events that concern these agenda items."""
         return frozenset(happening.number for _, happening in self._seen if happening.item in items)
 
     def _happenings(
@@ -402,7 +398,6 @@ def _restored(result: Export, results: Results) -> dict[str, tuple[str, ...]]:
 
 
 def _issues(meeting: Meeting, result: Export) -> Iterator[IssueRecord]:
-    """Yield the declared votes on single issues of drafts."""
     visible_votes = {entry.id for entry in result.votes}
     for series in meeting.procedure.series.values():
         for part in series.parts.values() if series.kind is SeriesKind.ISSUES else ():

@@ -1,7 +1,4 @@
-"""The counting committee's records as printed in the hall, without the blanks to fill by hand.
-
-A sheet is a ballot on persons, such as an election.
-"""
+"""The counting committee's records as printed in the hall, without the blanks to fill by hand."""
 
 from collections.abc import Iterator
 

@@ -1,7 +1,4 @@
-"""How far the council got with an item, for both the minutes and the portal.
-
-An item is an entry on the agenda, and its parts are the items below it.
-"""
+"""How far the council got with an item, for both the minutes and the portal."""
 
 from enum import StrEnum, auto
 

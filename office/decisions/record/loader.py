@@ -1,10 +1,4 @@
-"""Loads a session's account: in this process for a job or command, in a child for a page.
-
-An account is a session's verified record, reduced to what its readers may know. The open part of
-the record leaves out what happened behind closed doors; the whole part includes it. A hub is the
-server process that runs live meetings; replaying a journal there would stall them, so pages use a
-child process.
-"""
+"""Loads a session's account: in this process for a job or command, in a child for a page."""
 
 from collections.abc import Callable
 from functools import lru_cache
@@ -113,7 +107,6 @@ def _verify(options: ReadOptions, see: Callable[..., None]) -> VerifiedSession:
 
 
 def _read(options: ReadOptions) -> Account:
-    """Verify a session's journal and build its account."""
     builder = AccountBuilder()
     verified = _verify(options, builder.see)
     if options.strict:

@@ -1,7 +1,4 @@
-"""Tracks who is a delegate at each sitting, which the session's final list does not say.
-
-A mandate is a person's standing as a delegate. A roll lists everybody who had one during a sitting.
-"""
+"""Tracks who is a delegate at each sitting, which the session's final list does not say."""
 
 from collections.abc import Iterator
 
@@ -25,7 +22,6 @@ class RollKeeper:
         self._pending: list[MandateChange] = []  # between sittings, they wait for the next one
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         meeting = step.after
         if not (
             meeting.sitting and isinstance(step.event, SittingOpened | PersonAdded | PersonChanged)

@@ -16,7 +16,6 @@ REASONS = ("reason", "repeat_reason")
 
 
 def masked_account(account: Account) -> Account:
-    """Return an account with the private details in its reasons masked."""
     reopenings = {number: mask_private(reason) for number, reason in account.reopenings.items()}
     return replace(account, export=mask_reasons(account.export), reopenings=reopenings)
 

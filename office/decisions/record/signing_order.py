@@ -9,8 +9,6 @@ from office.text.official.document import Signer
 
 
 class SigningOrder(NamedTuple):
-    """Who signs a meeting's papers by right."""
-
     head: str  # the council's chair or the body's head; empty if the meeting names none
     presider: str
     took_over: bool  # the head, or an earlier presider, is suspended
@@ -21,7 +19,6 @@ class SigningOrder(NamedTuple):
 
 
 def signing_order(account: Account) -> SigningOrder:
-    """Return who signs the papers of a session or of a body's meeting by right."""
     export = account.export
     chairs = (person.id for person in export.people if post_of(export, person) == "chair")
     head = next(iter(account.host.bodies[0].heads if account.host else chairs), "")

@@ -1,7 +1,6 @@
 """Gets the paragraphs out of a file, and refuses one that bears a secrecy stamp.
 
-A secrecy stamp, such as "MẬT", marks a state secret. `on_page` is told the current page and the
-number of pages.
+`on_page` is told the current page and the number of pages.
 """
 
 import re

@@ -1,7 +1,4 @@
-"""Imports files from this machine's disk.
-
-A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
-"""
+"""Imports files from this machine's disk."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,8 +1,7 @@
 """The background jobs that import uploaded acts.
 
-One job for each upload unpacks it into the queue. A single job reads the queue, file by file. A
-piece is one file of an upload, with its content or the error that refuses it. Its `place` is the
-upload's id and its position in the archive.
+One job for each upload unpacks it into the queue. A single job reads the queue, file by file. Its
+`place` is the upload's id and its position in the archive.
 """
 
 from contextlib import suppress
@@ -91,7 +90,6 @@ def _is_queued(connection: Connection, piece: Piece) -> bool:
 
 
 def _failure(error: UserError) -> Values:
-    """Return the column values of a queued file that failed with this error."""
     return {"state": FAILED, "error": {"key": error.reason, "values": error.values}}
 
 
@@ -210,7 +208,6 @@ def _finish(job: Job, queued: QueuedFile, values: Values) -> None:
 
 
 def _reset_attempts(connection: Connection, *_: object) -> None:
-    """Set the count of attempts at each waiting file back to zero."""
     tried = queued_files.update().filter_by(state=WAITING).where(queued_files.c.attempts > 0)
     connection.execute(tried.values(attempts=0))
 

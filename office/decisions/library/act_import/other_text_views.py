@@ -1,7 +1,6 @@
 """Shows another text under a known number beside the act's own, and takes the clerk's choice.
 
-An "other text" is a different text that was imported under the number of a known act. The clerk
-keeps the current text, takes the other one, or keeps both as separate acts.
+The clerk keeps the current text, takes the other one, or keeps both as separate acts.
 """
 
 from collections.abc import Sequence
@@ -34,12 +33,10 @@ CHOICES = ("keep", "take", "both")
 
 
 def index(request: PageRequest) -> Response:
-    """Show the differences between an act's text and the other text."""
     return _render(request)
 
 
 def choose(request: PageRequest) -> Response:
-    """Carry out the clerk's choice: keep the current text, take the other, or keep both."""
     choice = request.form.get("act", "")
     truthy_or_404(choice in CHOICES)
     try:
@@ -54,7 +51,6 @@ def choose(request: PageRequest) -> Response:
 
 
 def original(request: PageRequest) -> Response:
-    """Send the file from which the other text was imported."""
     other = load_other_text(request.db, parse_id(request.path["id"]))
     return send_file(request, or_404(other.file), other.file_name)
 
@@ -62,8 +58,8 @@ def original(request: PageRequest) -> Response:
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     """Load the notes about other texts for an act's page, or return None if there are none.
 
-    `subject` holds the act's key. Every reader learns of a text that waits. Only those who may edit
-    the library see the decided ones.
+    Every reader learns of a text that waits. Only those who may edit the library see the decided
+    ones.
     """
     key, may_keep = Subject.parse(subject).key, request.user.may(KEEP.allowed)
     query = select(*other_texts.c["id", "state", "file_name"]).order_by(other_texts.c.id)
@@ -86,7 +82,6 @@ def _version(other: OtherText, current: Sequence[str]) -> str:
 
 
 def _clauses(paragraphs: Sequence[str]) -> list[Clause]:
-    """Split a text into the clauses that the comparison lines up."""
     return clauses_of([Paragraph(1, text) for text in paragraphs if text.strip()])
 
 

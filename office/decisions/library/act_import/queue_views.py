@@ -53,7 +53,7 @@ _DUPLICATES = (
 
 
 def begin_upload(request: PageRequest) -> Response:
-    """Start the upload of one file. One of a wrong size is refused and listed as failed."""
+    """Start the upload of one file."""
     if request.form.get("declared") != "yes":
         return error_response(request, UserError("intake.undeclared"))
     if not parse_id(request.form.get("position", "")):  # the first file of a drop
@@ -81,13 +81,11 @@ def _restart_count(connection: Connection) -> None:
 
 
 def count_files(connection: Connection) -> Counter[str]:
-    """Count the files in the queue by state."""
     query = select(queued_files.c.state, func.count()).group_by(queued_files.c.state)
     return Counter(dict(connection.execute(query).all()))
 
 
 def load_progress(connection: Connection) -> dict[str, Any]:
-    """Load what the progress panel shows: counts, active jobs, failures and duplicates."""
     # The jobs first: one that ends in between must not leave old counts on a page at rest.
     active = set(connection.scalars(_ACTIVE_JOBS.with_only_columns(jobs.c.kind).distinct()))
     job = queue.latest_job(connection, READ)
@@ -110,7 +108,6 @@ def load_progress(connection: Connection) -> dict[str, Any]:
 
 
 def control(request: PageRequest) -> Response:
-    """Pause, resume or cancel the import, dismiss what is listed, or answer for a held file."""
     with write(request.site.office) as connection:
         job = queue.latest_job(connection, READ)
         match request.form.get("act"):

@@ -2,7 +2,7 @@
 
 It shows differing texts of known acts, then doubtful acts, then proposed relations. An act is
 doubtful if the parser missed or misread something, such as its number, and clear if it only awaits
-confirmation. A relation is what one act does to another, such as amending or repealing it.
+confirmation.
 """
 
 from datetime import date
@@ -71,8 +71,6 @@ class WaitingText(NamedTuple):
 
 
 class ActUnderReview(Record, frozen=True):
-    """The columns of `entered` that the review list shows or lets a clerk correct."""
-
     id: int
     title: str
     notation: str
@@ -84,8 +82,6 @@ class ActUnderReview(Record, frozen=True):
 
 
 class DoubtfulAct(NamedTuple):
-    """An act in the review list, with its form and the reasons for doubt."""
-
     key: str
     stored: ActUnderReview
     first_lines: str
@@ -118,7 +114,6 @@ def count_pending(connection: Connection) -> Pending:
 
 
 def load_waiting(connection: Connection, page: Paginator) -> list[WaitingText]:
-    """Return the waiting texts that fall on this page of the review list."""
     query = (
         select(*other_texts.c["id", "file_name", "act"]).where(_WAITS).order_by(other_texts.c.id)
     )
@@ -179,7 +174,6 @@ def load_doubtful(
 def _prepare_review(
     connection: Connection, request: PageRequest, act: ActUnderReview
 ) -> DoubtfulAct:
-    """Build an act's entry in the review list: its form, first lines and questions."""
     key = entered_key(act.id)
     effective = select(stages.c.day).filter_by(resolution=key, stage=Stage.IN_FORCE)
     issuer = (current_profile().name or COUNCIL) if act.issuer == "" else act.issuer
@@ -198,7 +192,6 @@ def _prepare_review(
 
 
 def sent_ids(request: PageRequest, name: str) -> list[int]:
-    """Return the ids that the form sent under one name."""
     return [parse_id(value) for value in request.form_lists.get(name, ())]
 
 
@@ -270,7 +263,6 @@ def remove_ticked(tx: Change, request: PageRequest) -> int:
 
 
 def _ticked_proposals(connection: Connection, request: PageRequest) -> list[int]:
-    """Return the ids of the ticked relations that are still only proposed."""
     ticked = links.c.id.in_(sent_ids(request, "relations"))
     return list(connection.scalars(select(links.c.id).where(PROPOSED, ticked)))
 
@@ -292,7 +284,6 @@ def _confirm_batch(tx: Change, newest: int) -> int:
 
 
 def _confirm_rest(job: Job[ConfirmArgs]) -> None:
-    """Confirm the remaining acts without doubts, batch by batch."""
     user = ActingUser(str(job.owner), job.args.address)
     while True:
         job.progress(0, 0)

@@ -16,8 +16,6 @@ _LAYOUT = re.compile(r"^(CỘNG H|Số ?:|Nơi nhận|Điều 1\.)", re.MULTILIN
 
 
 class WordText(Struct, frozen=True):
-    """A Word file's paragraphs, and whether it bears a secrecy stamp or has pictures."""
-
     paragraphs: list[str]
     stamped: bool
     has_pictures: bool

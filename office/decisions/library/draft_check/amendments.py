@@ -1,9 +1,4 @@
-"""Reads what an amending act changes in other acts, one place at a time.
-
-A place is an article, a clause or a point of an act. An instruction is a sentence such as "Sửa đổi
-Điều 2", and its wording is the new text that it quotes. An `Order` is an instruction parsed so that
-it can be applied to the text.
-"""
+"""Reads what an amending act changes in other acts, one place at a time."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -48,8 +43,6 @@ class Amendment(Struct, frozen=True, kw_only=True):
 
 
 class _Statement(Struct):
-    """An instruction, and the paragraphs of new wording that follow it."""
-
     level: int
     instruction: str
     wording: list[str]

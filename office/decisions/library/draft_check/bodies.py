@@ -47,7 +47,6 @@ class BodyFinder:
         self._prefixes = {name[: end + 1] for name in self._bodies for end in range(len(name))}
 
     def find(self, text: str) -> Iterator[tuple[int, int, AbolishedBody]]:
-        """Yield the start and end of each abolished body's name."""
         words = [(word, match) for match in _WORD.finditer(text) for word in _words(match[0])]
         end = 0
         for first, (_, opening) in enumerate(words):

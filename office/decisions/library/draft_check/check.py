@@ -1,8 +1,4 @@
-"""Checks a text against the library. It reports what the library records, and judges nothing.
-
-The library holds the known legal acts with their status. A place is an article, a clause or a point
-of an act.
-"""
+"""Checks a text against the library. It reports what the library records, and judges nothing."""
 
 from collections.abc import Iterator, Sequence
 from itertools import islice
@@ -66,8 +62,6 @@ class Comparison(Struct, kw_only=True):
 
 
 class Findings(Struct, frozen=True, kw_only=True):
-    """Everything that the check of one text has found."""
-
     citations: list[CitedPlace]
     missing_own: dict[Place, list[Quote]]
     abolished: dict[AbolishedBody, list[Quote]]
@@ -155,7 +149,6 @@ def _check_place(library: Library, act: Act, name: str, place: Place, attached: 
 
 
 def _name(citation: Citation) -> str:
-    """Return the name by which the report shows a cited act, such as "Nghị quyết số …"."""
     if citation.name and not citation.number:
         return f"{citation.name} {citation.year or ''}".strip()
     kinds = (words for words, kind in KINDS.items() if kind == citation.kind != "other")

@@ -1,8 +1,6 @@
 """An act's text with amendments worked in. It remembers where that was not possible.
 
-A place is an article, a clause or a point of an act. An amendment's `Order` says what to do there:
-rewrite, add or remove, for example. `annex` numbers the attached documents, and is 0 for the act
-itself.
+`annex` numbers the attached documents, and is 0 for the act itself.
 """
 
 from collections.abc import Sequence
@@ -31,7 +29,6 @@ def contains(outer: Place, inner: Place) -> bool:
 
 
 def overlaps(first: Place, second: Place) -> bool:
-    """Return whether one of two places contains the other."""
     return contains(first, second) or contains(second, first)
 
 

@@ -1,8 +1,4 @@
-"""Looks up legal acts for the check of a draft, as one user may see them on one day.
-
-A place is an article, a clause or a point of an act. A relation is what one act does to another,
-such as amending or repealing it.
-"""
+"""Looks up legal acts for the check of a draft, as one user may see them on one day."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -55,7 +51,6 @@ class Library:
         return [act for key in keys if (act := self._acts[key])]
 
     def find(self, citation: Citation, issuer: str) -> list[Act]:
-        """Return the acts that a text of `issuer` may mean."""
         key = citation.number, citation.name, citation.year, citation.day, citation.issuer, issuer
         if key not in self._resolved:
             self._resolved[key] = resolve(self._connection, citation, issuer)

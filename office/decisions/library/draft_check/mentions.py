@@ -1,8 +1,4 @@
-"""Finds where a text names other acts, its own articles and abolished bodies.
-
-A place is an article, a clause or a point of an act. `attached` means that it lies in a regulation
-attached to the act. An instruction is a sentence that orders an amendment.
-"""
+"""Finds where a text names other acts, its own articles and abolished bodies."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -165,7 +161,6 @@ class Mentions:
                 yield from _missing_places(act_text, section, text)
 
     def abolished_bodies(self, bodies: BodyFinder) -> Iterator[tuple[AbolishedBody, Quote]]:
-        """Yield each mention of an abolished body, except in the history of a cited act."""
         # An amending act's title repeats the issuer and title of the amended one.
         first = self._body_start if any(self._citations[: self._body_start]) else 0
         for position in range(first, len(self.paragraphs)):

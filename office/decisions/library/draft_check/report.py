@@ -1,7 +1,6 @@
 """Turns the findings into a report, the same for the office's pages and the tablet.
 
-The findings come from checking a draft against the library of legal acts. A place is an article, a
-clause or a point of an act. A `Piece` is some text and whether it is highlighted.
+A `Piece` is some text and whether it is highlighted.
 """
 
 import re
@@ -53,8 +52,6 @@ class Report(Struct, frozen=True):
 
 
 class Reporter:
-    """Writes reports in one language."""
-
     def __init__(self, language: str, library: Library) -> None:
         self._language, self._library = language, library
 
@@ -63,7 +60,6 @@ class Reporter:
         return Report(self._text("no_text"), self._text("no_text_note"))
 
     def report(self, findings: Findings) -> Report:
-        """Return the report, with a summary and the groups that have entries."""
         entries = {
             "warnings": list(self._warnings(findings)),
             "comparisons": [self._comparison(change) for change in findings.comparisons],
@@ -88,7 +84,6 @@ class Reporter:
         return Report(summary or self._text("no_warnings"), note, warnings, groups)
 
     def _warnings(self, findings: Findings) -> Iterator[Entry]:
-        """Yield the warnings: doubtful citations, missing own places and abolished bodies."""
         for cited in findings.citations:
             if cited.is_warning:
                 yield self._citation(cited, cited.quotes)
@@ -102,7 +97,6 @@ class Reporter:
             yield Entry(_title(Place(), body.name), note, quotes=_excerpts(quotes))
 
     def _citation(self, cited: CitedPlace, quotes: Sequence[Quote] = ()) -> Entry:
-        """Return the entry that gives the status of a cited act or place."""
         title, act = _title(cited.place, cited.name), cited.act
         if cited.absent:
             reasons = self._reasons(cited.absent, cited.place)
@@ -119,7 +113,6 @@ class Reporter:
         return Entry(title, note, act.key, cited.anchor, _excerpts(quotes))
 
     def _comparison(self, change: Comparison) -> Entry:
-        """Return the entry that shows a place's wording before and after the draft."""
         title, act = _title(change.place, change.name), change.act
         if act is None or not change.place.level:
             return Entry(title, self._text("no_old_text"), act.key if act else "")
@@ -148,7 +141,6 @@ class Reporter:
         return Entry(title, note, act.key, change.anchor, sides=sides)
 
     def _related(self, act: Act) -> Entry:
-        """Return the entry for an act on the same subject."""
         note = _join("" if act.own else act.issuer, self._status(act, Place()))
         return Entry(_join(act.number, act.title), note, act.key)
 
@@ -192,7 +184,6 @@ class Reporter:
         return text(self._language, status_key(status))
 
     def _text(self, key: str, **values: object) -> str:
-        """Translate a key of the `draft_check` catalogue into the report's language."""
         return text(self._language, f"draft_check.{key}", **values)
 
 
@@ -227,5 +218,4 @@ def _day(day: date) -> str:
 
 
 def _join(*parts: str) -> str:
-    """Join the distinct parts that are not empty with a middle dot."""
     return " · ".join(dict.fromkeys(filter(None, parts)))

@@ -43,7 +43,6 @@ def check_versions(
 def _check_version(
     connection: Connection, library: Library, version: VersionDetails, language: str
 ) -> Report:
-    """Check the text of a version's first `MAX_PAGES` pages."""
     query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
     query = query.where(pages.c.text.is_not(None)).order_by(pages.c.number).limit(MAX_PAGES)
     stored = connection.scalars(query).all()

@@ -1,7 +1,6 @@
 """Shows the check wherever a draft is read. Nothing is stored, so nothing goes stale.
 
-The check compares a draft resolution's citations with the library of legal acts. `subject` is the
-key of the row whose page shows the report. A loader returns None if there is nothing to show.
+A loader returns None if there is nothing to show.
 """
 
 from sqlalchemy import ColumnElement
@@ -37,7 +36,6 @@ TitledReports = list[tuple[str, Report]]
 
 @json_errors
 def for_tablet(request: PageRequest) -> Response:
-    """Return the report on one version of a draft as JSON."""
     wanted = request.query.get("language", "")
     language = wanted if wanted in LANGUAGES else request.user.language
     allowed = findable(reader_of(request)) & IS_DRAFT

@@ -1,10 +1,4 @@
-"""Reads everything that the register keeps about an act from its paragraphs.
-
-A doubt is a code, such as `no_number`, for something that a clerk should check. A relation is what
-one act does to another, such as amending or repealing it. A guess is a relation inferred from words
-that were not understood. A question is a sentence about legal force that a clerk may have to read,
-because the parser did not fully understand it.
-"""
+"""Reads everything that the register keeps about an act from its paragraphs."""
 
 import re
 from collections.abc import Sequence
@@ -221,7 +215,6 @@ def _enacting_body(statements: Sequence[str]) -> str:
 
 
 def _is_national(citation: Citation) -> bool:
-    """Return whether a citation names an act of a national body."""
     return citation.kind in ("law", "decree", "circular") or bool(issuer_of_number(citation.number))
 
 

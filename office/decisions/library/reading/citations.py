@@ -1,7 +1,4 @@
-"""Finds the acts that a paragraph cites, by number or, for laws, by name.
-
-A citation's places are the articles, clauses and points that it names in the cited act.
-"""
+"""Finds the acts that a paragraph cites, by number or, for laws, by name."""
 
 import re
 from collections.abc import Iterator

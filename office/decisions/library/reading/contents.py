@@ -1,9 +1,4 @@
-"""Finds tables of contents, whose lines look like headings but only list them.
-
-An entry is a line that begins like a heading ("Điều 5 …"), and a run is a series of entries with no
-prose between them. An entry is paged if it has a page number, and dotted if a row of dots leads to
-that number.
-"""
+"""Finds tables of contents, whose lines look like headings but only list them."""
 
 import re
 from collections import defaultdict
@@ -120,7 +115,6 @@ class _Headings:
 
 
 def _most(answers: Sequence[bool]) -> bool:
-    """Return whether more than half of the answers are true."""
     return 2 * sum(answers) > len(answers)
 
 
@@ -176,7 +170,6 @@ def _start(paragraphs: Sequence[str], first: _Entry) -> int:
 
 
 def _is_dotted(text: str) -> bool:
-    """Return whether a line ends in a dotted leader and a page number."""
     page = _PAGE.search(text[-LONGEST_ENTRY:])
     return bool(page and page["leader"])
 

@@ -38,5 +38,4 @@ def number_in_name(file_name: str, kind: str, issuer: str) -> str:
 
 
 def is_named_draft(file_name: str) -> bool:
-    """Return whether a file's name calls it a draft."""
     return bool(re.search(r"\b(?:du ?thao|dt ?nq)", normalize_text(stem_of(file_name))))

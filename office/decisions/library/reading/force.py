@@ -1,11 +1,4 @@
-"""Reads when an act and its parts apply, and finds the sentences that were not understood.
-
-Force is legal force: whether and when an act applies. A relation is what one act does to another,
-such as amending or repealing it. A statement gives the act or a part of it a first or last day; it
-is binding if it speaks of force, not only of being applied. A lead-in is the sentence that
-introduces a list. A question is a sentence about legal force that a clerk may have to read, because
-the parser did not fully understand it.
-"""
+"""Reads when an act and its parts apply, and finds the sentences that were not understood."""
 
 import re
 from collections import defaultdict
@@ -88,8 +81,6 @@ def read_force(sections: Sequence[Section], adopted: date | None, issuer: str = 
 
 
 class _ForceReader:
-    """Reads the dates and relations of one act, and then looks for words that are left over."""
-
     def __init__(self, sections: Sequence[Section], adopted: date | None, issuer: str) -> None:
         self._sentences = own_sentences(sections)
         self._articles = {section.article for section in sections}

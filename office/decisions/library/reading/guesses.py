@@ -1,8 +1,6 @@
 """Guesses what an act does to others that it names in words that the parser did not understand.
 
-A relation is what one act does to another, such as amending or repealing it. The words only choose
-its kind, so even an unforeseen phrasing leaves a proposal for a clerk. A place is an article, a
-clause or a point of an act. A lead-in is the sentence that introduces a list.
+The words only choose its kind, so even an unforeseen phrasing leaves a proposal for a clerk.
 """
 
 import re

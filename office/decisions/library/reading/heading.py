@@ -2,8 +2,6 @@
 
 The intake's reader goes by where words stand on a page, which text and Word files do not say.
 This one goes by their order and wording.
-
-The bases are the "Căn cứ …" paragraphs, which cite the law on which the act rests.
 """
 
 import re
@@ -51,7 +49,6 @@ class ActHeading(NamedTuple):
 
 
 def read_act_heading(paragraphs: Sequence[str]) -> ActHeading:
-    """Read an act's heading. Each field is empty if the heading does not give it."""
     cells = (cell.strip() for text in paragraphs[:HEAD_LINES] for cell in text[:2000].split("|"))
     lines = list(takewhile(_is_heading, islice(filter(None, cells), 2 * HEAD_LINES)))
     at = next((at for at, line in enumerate(lines) if _names_kind(line)), len(lines))
@@ -136,6 +133,5 @@ def _letterhead_issuer(letterhead: Sequence[str]) -> str:
 
 
 def _day(lines: Sequence[str]) -> date | None:
-    """Return the first date in these lines."""
     match = DAY.search(normalize_text(" ".join(lines)))
     return date_at("/".join(match.groups())) if match else None

@@ -3,10 +3,6 @@
 Such leftover words may limit what the sentence does, so a clerk must read them. To mark words is to
 count them as explained. A day, a place or a verb is marked only if the dates and relations that
 were read have it.
-
-A relation is what one act does to another, such as amending or repealing it. A place is an article,
-a clause or a point of an act. The bases are the "Căn cứ …" paragraphs, which cite the law on which
-the act rests.
 """
 
 import re
@@ -162,8 +158,6 @@ def find_leftover(
 
 
 class _Parser:
-    """Marks the words of one sentence that its dates and relations account for."""
-
     def __init__(self, sentence: Sentence, findings: Findings, context: Context) -> None:
         self._sentence, self._context = sentence, context
         self._statements, self._relations = findings
@@ -196,7 +190,6 @@ class _Parser:
         return [run for run in self._coverage.leftover if _JOINING.sub("", run)], titles
 
     def _mark_matches(self, *patterns: re.Pattern[str]) -> None:
-        """Mark every match of these patterns as explained."""
         for pattern in patterns:
             for match in pattern.finditer(self._text):
                 self._coverage.mark(*match.span())

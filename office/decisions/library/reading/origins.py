@@ -1,6 +1,6 @@
 """Finds the provisions with which an act changes another, since they may start or end apart.
 
-Such a provision is the origin of the change. A place is an article, a clause or a point of an act.
+Such a provision is the origin of the change.
 """
 
 import re

@@ -1,8 +1,4 @@
-"""Reads the days on which an act, or a part of it, starts and ends.
-
-A timing is a verb such as "có hiệu lực" with its days. Its subject is what starts or ends. A
-lead-in is the sentence that introduces a list.
-"""
+"""Reads the days on which an act, or a part of it, starts and ends."""
 
 import re
 from collections.abc import Iterator, Sequence

@@ -1,8 +1,4 @@
-"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else.
-
-Force is legal force: whether and when an act applies. A place is an article, a clause or a point of
-an act.
-"""
+"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else."""
 
 import re
 from collections.abc import Sequence

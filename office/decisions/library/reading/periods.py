@@ -140,7 +140,6 @@ def find_periods(sections: Sequence[Section]) -> list[Period]:
 
 
 def _periods_in(article: Sequence[Sentence], *, has_one_policy: bool) -> Iterator[Period]:
-    """Yield the periods of one article."""
     opening = article[0]
     if _CHANGING.match(opening.bare):
         return

@@ -1,7 +1,4 @@
-"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5".
-
-Each of these is called a place.
-"""
+"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5"."""
 
 import re
 

@@ -1,9 +1,4 @@
-"""Reads one sentence: which acts it amends, replaces, repeals or suspends.
-
-The kind of relation is "amends", "replaces", "annuls" or "suspends". A target is a cited act that
-the sentence changes, not one that it only mentions. A lead-in is the sentence that introduces a
-list.
-"""
+"""Reads one sentence: which acts it amends, replaces, repeals or suspends."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -142,7 +137,6 @@ def targets_in(sentence: str, listed: str) -> list[Target]:
 
 
 def kind_of(verbs: str) -> str:
-    """Return the kind of relation that a run of verbs makes."""
     return next((kind for kind, verb in _VERBS.items() if re.search(verb, verbs.lower())), "annuls")
 
 

@@ -1,10 +1,4 @@
-"""Proposes what an act does to other acts, for a person to confirm.
-
-A relation is what one act does to another, such as amending or repealing it. Its `part` names in
-words what is changed, its places are the same articles, clauses and points as numbers, and its
-passage is the sentence that orders it. A lead-in is the sentence that introduces a list. Bases are
-the opening "Căn cứ …" paragraphs.
-"""
+"""Proposes what an act does to other acts, for a person to confirm."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -119,7 +113,6 @@ class _SectionReader:
         self._subject: ProposedRelation | None = None
 
     def read(self, paragraphs: Sequence[str]) -> Iterator[tuple[str, ProposedRelation]]:
-        """Yield each relation with the sentence that makes it."""
         quoted = quoted_positions(paragraphs)
         for position, text in enumerate(paragraphs):
             if position in quoted or (text.isupper() and text[0] != "|"):

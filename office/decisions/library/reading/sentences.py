@@ -1,9 +1,4 @@
-"""Splits an act into its own sentences, each with its place.
-
-A place is the article, clause and point in which a sentence stands. A lead-in is the sentence that
-introduces a list. Bases are the opening "Căn cứ …" paragraphs, which cite the law on which the act
-rests.
-"""
+"""Splits an act into its own sentences, each with its place."""
 
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,4 @@
-"""Reads from one sentence of an act what starts or stops applying, and on which day.
-
-A timing is a verb such as "có hiệu lực" or "áp dụng", with its subject and its days.
-"""
+"""Reads from one sentence of an act what starts or stops applying, and on which day."""
 
 import re
 from calendar import monthrange

@@ -1,8 +1,7 @@
 """Detects sentences about legal force from which the parser got no date, amendment or repeal.
 
 A clerk must read those. `words` have been through `prepare`, which writes days in digits. `closing`
-says that they stand in the article about the act's own entry into force. A lead-in is the sentence
-that introduces a list.
+says that they stand in the article about the act's own entry into force.
 """
 
 import re
@@ -117,10 +116,7 @@ def speaks_of_force(words: str) -> bool:
 
 
 def is_unread(sentence: Sentence, words: str, *, closing: bool) -> bool:
-    """Return whether words that gave no date or relation still say something about force.
-
-    The words have been through `prepare`. A `closing` article is the one about the act's own force.
-    """
+    """Return whether words that gave no date or relation still say something about force."""
     lead_in = prepare(sentence.lead_in.bare) if sentence.lead_in else ""
     if speaks_of_force(lead_in) and _lists_acts(lead_in) and not _HARMLESS.search(lead_in):
         return bool(_NAMES_ACT.match(words) or _UNIDENTIFIED.match(words)) or _cites_act(words)

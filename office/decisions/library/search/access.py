@@ -1,7 +1,4 @@
-"""Which passages a user may find. Guests and outside bodies find the public ones on the portal.
-
-A passage is a stored piece of an act's text, at most one article long.
-"""
+"""Which passages a user may find. Guests and outside bodies find the public ones on the portal."""
 
 from sqlalchemy import ColumnElement, Text, cast, exists, false, func, select
 
@@ -15,7 +12,6 @@ from office.sessions.documents.tables import documents, recipients, versions
 
 
 def may_search(request: PageRequest) -> bool:
-    """Return whether the user may search the library at all."""
     return request.user.may(READ.allowed | MEMBERS)
 
 

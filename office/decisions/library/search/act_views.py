@@ -1,7 +1,4 @@
-"""An act's text for delegates, whom a PIN does not let into the office's pages.
-
-The grounds of a status, such as "repealed", are the quoted sentences that cause it.
-"""
+"""An act's text for delegates, whom a PIN does not let into the office's pages."""
 
 from functools import partial
 
@@ -46,7 +43,6 @@ def tablet_act(request: PageRequest) -> Response:
 
 
 def screen_language(request: PageRequest) -> str:
-    """Return the language that the request names, since a tablet keeps its own."""
     language = request.query.get("language", "")
     return language if language in LANGUAGES else request.user.language
 

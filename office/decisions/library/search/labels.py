@@ -1,8 +1,4 @@
-"""How search results and a delegate's screens name an act and its status.
-
-A place is an article, a clause or a point of an act. A provision is the place that a search result
-quotes. A limit narrows a change, for example to an area or a period.
-"""
+"""How search results and a delegate's screens name an act and its status."""
 
 from collections.abc import Iterable
 from itertools import islice
@@ -22,17 +18,14 @@ MAX_REPEALED = 5  # one passage may list a hundred acts
 
 
 def act_name(language: str, act: Act) -> str:
-    """Return an act's kind and number."""
     return f"{text(language, f'life.kind_{act.kind}')} {act.number}".strip()
 
 
 def act_origin(act: Act) -> str:
-    """Return an act's issuer and date."""
     return joined(act.issuer, f"{act.day:%d/%m/%Y}" if act.day else "")
 
 
 def place_label(language: str, article: str, annex: int) -> str:
-    """Return the label of an article, which also says if it is in an annex."""
     return joined(
         text(language, "library.in_annex") if annex else "",
         article and text(language, "life.article", number=article),
@@ -81,7 +74,6 @@ def _lapses(language: str, force: Force) -> list[str]:
 
 
 def change_label(language: str, relation: Relation) -> str:
-    """Return the label for what another act does to this one."""
     return joined(
         relation.part,
         _changed_by(language, relation),

@@ -1,8 +1,6 @@
 """Encodes passages with the similarity model, and compares questions with them.
 
-A passage is a stored piece of an act's text, at most one article long. A question is the text of a
-search. Encoding turns a text into a vector, so that it can be found by meaning. A `patient` caller
-waits for the model to load.
+A `patient` caller waits for the model to load.
 """
 
 from collections.abc import Callable
@@ -103,7 +101,6 @@ def encode_batch(office: Engine, settings: Settings) -> int:
 
 
 def _unencoded(model: Path) -> ColumnElement[bool]:
-    """Match the passages that have no vector from this model."""
     return ~exists().where(vectors.c.passage == passages.c.id, vectors.c.model == model_key(model))
 
 

@@ -1,8 +1,4 @@
-"""Finds the article, clause or point that a search names, such as "khoản 2a Điều 5".
-
-Each of these is a place. The question is the text of the search. A passage is a stored piece of an
-act's text, at most one article long.
-"""
+"""Finds the article, clause or point that a search names, such as "khoản 2a Điều 5"."""
 
 import re
 from collections.abc import Sequence

@@ -1,8 +1,6 @@
 """The one search over the library, for the office, the tablets, the portal and the shell.
 
-A passage is a stored piece of an act's text, at most one article long. A question is the parsed
-text of a search. A place is an article, a clause or a point of an act. Passages are scored by their
-words and, if a model is installed, by meaning.
+Passages are scored by their words and, if a model is installed, by meaning.
 """
 
 import re

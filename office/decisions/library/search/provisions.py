@@ -1,8 +1,4 @@
-"""Which clause a result quotes, and what later acts have done to it.
-
-A passage is a stored piece of an act's text, at most one article long. A provision is the article,
-clause or point in it that a search result quotes.
-"""
+"""Which clause a result quotes, and what later acts have done to it."""
 
 import re
 from collections.abc import Sequence

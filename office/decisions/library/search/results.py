@@ -1,7 +1,6 @@
 """Finds passages for a user, and merges them with the pages of the sessions' documents.
 
-A passage is a stored piece of an act's text, at most one article long. A question is the parsed
-text of a search. A result is close if it fits well, and is not merely among the nearest.
+A result is close if it fits well, and is not merely among the nearest.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -27,8 +26,6 @@ GROUP_SIZE = 3  # the two indexes' scores cannot be compared, so their results t
 
 
 class ActMatch(Provision, frozen=True):
-    """A provision as a search result."""
-
     duplicates: tuple[str, ...]  # the paths of its signed copy and of its entry in the register
 
     @property
@@ -45,7 +42,6 @@ class ActMatch(Provision, frozen=True):
         return f"{urlencode({'grounds': self.grounds})}#grounds"
 
     def hit(self, language: str) -> Hit:
-        """Return the result in the form that the search pages show."""
         act, passage = self.act, self.passage
         return Hit(
             joined(labels.act_name(language, act), act.title),
@@ -62,7 +58,6 @@ class ActMatch(Provision, frozen=True):
 
 
 def find_acts(request: PageRequest, question: Question) -> list[ActMatch]:
-    """Search the passages that the user may find, and return them in order of rank."""
     if not (question.words and may_search(request)):
         return []
     visible = findable_passages(request)

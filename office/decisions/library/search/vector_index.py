@@ -1,7 +1,6 @@
 """Compares a question with the passages' vectors. Only the model's process imports this.
 
-A question is the text of a search. A passage is a stored piece of an act's text, at most one
-article long. A vector has two parts, one for meaning and one for topics.
+A vector has two parts, one for meaning and one for topics.
 """
 
 import re
@@ -79,7 +78,6 @@ class VectorIndex:
         return self._ids[nearest].tolist(), by_id.tobytes()
 
     def _refresh(self, connection: Connection) -> None:
-        """Load the vectors that were stored since the last call."""
         last = connection.scalar(select(func.max(vectors.c.id))) or 0
         if last == self._last:
             return

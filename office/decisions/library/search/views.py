@@ -1,7 +1,6 @@
 """Search in the library and the documents: in the office, on a delegate's phone, on the tablet.
 
-A question is the parsed text of a search. A match is a provision of an act or a page of a session's
-document. "Capped" means that there may be more pages than were returned.
+"Capped" means that there may be more pages than were returned.
 """
 
 from collections.abc import Mapping
@@ -38,7 +37,6 @@ PARAGRAPH_START = 120  # characters by which the tablet finds the quoted paragra
 
 
 def office_search(request: PageRequest) -> Response:
-    """Show the office's search of acts and documents, with its filters."""
     question, allowed = read_question(request.query.get("q", "")), findable(reader_of(request))
     try:
         (found, capped), error = _search(request, question, allowed), None
@@ -119,7 +117,6 @@ def _result(
     match: ActMatch | PageMatch,
     outlines: Mapping[int, Outline],
 ) -> Result:
-    """Turn a matching act or page into a row of the results."""
     if isinstance(match, ActMatch):
         return Result("library.act", match.hit(request.user.language))
     hit = hit_of(request.user.language, question.text, match)

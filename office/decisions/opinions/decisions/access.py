@@ -1,8 +1,4 @@
-"""Who reads a written decision and who runs it: the same people as for the body's meetings.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. That
-committee is the body. An organizer is somebody who may run the vote.
-"""
+"""Who reads a written decision and who runs it: the same people as for the body's meetings."""
 
 from functools import cached_property
 
@@ -31,7 +27,6 @@ class Access:
         return queries.deciding_bodies(self.connection, self.request.today)
 
     def organized_bodies(self) -> dict[str, Body]:
-        """Return the bodies whose decisions the user may run, by key."""
         return {key: body for key, body in self.bodies.items() if may_organize(self.request, body)}
 
     def body_of(self, decision: Decision, at: int | None = None) -> Body:

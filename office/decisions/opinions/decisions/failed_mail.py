@@ -25,7 +25,6 @@ def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
 
 
 def _organized(request: PageRequest, connection: Connection, ids: Collection[int]) -> list[int]:
-    """Return those of some decisions that the user runs."""
     access = Access(connection, request)
     found = list_decisions(connection, decisions.c.id.in_(list(ids)))
     return [decision.id for decision in found if access.organizes(decision)]

@@ -1,8 +1,4 @@
-"""The form of a written decision, and the usual matters that it can start from.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. A
-usual matter is a recurring kind of question that has a prepared wording.
-"""
+"""The form of a written decision, and the usual matters that it can start from."""
 
 import re
 from collections.abc import Mapping
@@ -57,7 +53,6 @@ class DecisionForm(Form):
             raise Invalid(field, "decisions.no_resolution")
 
     def row(self) -> dict[str, object]:
-        """Return the column values of `decisions` for what was typed."""
         return {
             "body": to_builtins(self.bodies[self.body.data]),
             "question": self.question.data,
@@ -75,7 +70,6 @@ def _refuse_blanks(field: Field) -> None:
 
 
 def as_typed(decision: Decision) -> dict[str, object]:
-    """Return the values that fill `DecisionForm` for a stored decision."""
     deadline = localtime(decision.deadline)
     words = {name: getattr(decision, name) or "" for name in TYPED_FIELDS}
     return words | {"body": decision.body.key, "day": deadline.date(), "hour": f"{deadline:%H:%M}"}
@@ -101,7 +95,6 @@ def usual_matters() -> tuple[str, ...]:
 
 
 def prepared_wording(matter: str) -> dict[str, object]:
-    """Return the question and the articles with which a usual matter starts."""
     return {
         "question": say(f"decisions.question_{matter}"),
         "wording": say(f"decisions.articles_{matter}"),

@@ -1,7 +1,6 @@
 """The letters that ask a body's members for their ballots, or tell them that these are void.
 
-The letters are e-mails about a written decision: a vote that a committee (the body) takes without
-meeting. An occasion says which letter is meant: the request, a reminder, or `VOID`.
+An occasion says which letter is meant: the request, a reminder, or `VOID`.
 """
 
 from collections.abc import Iterable
@@ -26,7 +25,6 @@ REQUEST, VOID = "request", "void"
 
 
 def mailing(decision: Decision) -> Mailing:
-    """Return the object that sends a decision's letters and tracks their delivery."""
     return Mailing(LETTERS, decision.id, decision.own_path)
 
 

@@ -1,7 +1,6 @@
 """The steps of a written decision: a vote that a committee (the body) takes without meeting.
 
 Callers check rights. No step goes through `run_idempotent`, because its author could then undo it.
-A paper ballot is one that a clerk enters for a member.
 """
 
 from collections.abc import Mapping

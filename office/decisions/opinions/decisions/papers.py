@@ -1,7 +1,6 @@
 """Words the notice of a written decision's result, and the Standing Committee's resolution.
 
-A written decision is a vote that the Standing Committee or a committee takes without meeting. A
-paper's facts are fixed by the vote, while its text may be edited.
+A paper's facts are fixed by the vote, while its text may be edited.
 """
 
 from msgspec.structs import asdict
@@ -114,7 +113,6 @@ def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]
 
 
 def _form_and_receipt(ballot: Ballot) -> str:
-    """Return whether a ballot came online or on paper, and its receipt code."""
     form = say("decisions.on_paper" if ballot.entered_by else "decisions.online")
     if ballot.received_at:
         form += f" {say('decisions.received_at', time=_time(ballot.received_at))}"

@@ -1,8 +1,4 @@
-"""Reads written decisions, their ballots and files, and the bodies that may take them.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. Those
-committees are the bodies.
-"""
+"""Reads written decisions, their ballots and files, and the bodies that may take them."""
 
 from datetime import date
 
@@ -25,7 +21,6 @@ UNDECIDED = (
 
 
 def list_decisions(connection: Connection, *conditions: ColumnElement[bool]) -> list[Decision]:
-    """Return the decisions that meet all conditions, the newest first."""
     query = select(decisions).where(*conditions).order_by(decisions.c.id.desc())
     return [convert(row, Decision, from_attributes=True) for row in connection.execute(query)]
 
@@ -49,12 +44,10 @@ def ballot_history(connection: Connection, decision: Decision) -> list[Ballot]:
 
 
 def current_ballots(connection: Connection, decision: Decision) -> dict[str, Ballot]:
-    """Return the ballots that count, by person."""
     return counted_ballots(ballot_history(connection, decision))
 
 
 def ballots_by_decision(connection: Connection, ids: list[int]) -> dict[int, dict[str, Ballot]]:
-    """Return `current_ballots` for each of these decisions."""
     if not ids:
         return {}
     history: dict[int, list[Ballot]] = {id: [] for id in ids}

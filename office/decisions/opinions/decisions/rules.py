@@ -1,9 +1,4 @@
-"""The stages of a written decision, which ballots count, and what they decide.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. That
-committee is the body, and the roster lists the members who were asked. A silent member has not
-voted. A paper's subject is the key of what it is about, such as `written_result:12`.
-"""
+"""The stages of a written decision, which ballots count, and what they decide."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -59,8 +54,6 @@ class Ballot(Struct, frozen=True, kw_only=True):
 
 
 class Result(Struct, frozen=True, kw_only=True):
-    """The count of a written decision, and whether it passed."""
-
     total: int
     in_favour: int
     against: int
@@ -146,7 +139,6 @@ def counted_ballots(history: Iterable[Ballot]) -> dict[str, Ballot]:
 
 
 def silent_members(decision: Decision, ballots: Mapping[str, Ballot]) -> list[Delegate]:
-    """Return the members who were asked and have not voted."""
     return [member for member in decision.roster if member.id not in ballots]
 
 

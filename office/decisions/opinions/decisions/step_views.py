@@ -1,8 +1,6 @@
 """Handles the forms on a written decision's page. Each step redirects only after its commit.
 
-A written decision is a vote that the Standing Committee or a committee takes without meeting. An
-organizer is somebody who may run it. `seen` in a form identifies what its page showed, so that a
-stale page is refused.
+`seen` in a form identifies what its page showed, so that a stale page is refused.
 """
 
 from collections.abc import Callable
@@ -46,8 +44,6 @@ def take_step(request: PageRequest) -> Response:
 
 
 def change_files(request: PageRequest) -> Response:
-    """Add uploaded files to a draft, or remove one."""
-
     def get_draft(access: Access) -> Decision:
         decision = access.requested(to_organize=True)
         decision.require(request.now, Stage.DRAFT)
@@ -87,7 +83,6 @@ def _delete(tx: Change, _access: Access, decision: Decision) -> int:
 
 
 def _own_ballot(tx: Change, access: Access, decision: Decision) -> None:
-    """Cast the user's own ballot."""
     if not access.is_member(decision):
         raise NotFound
     _cast(tx, access, decision, access.request.session.person)
@@ -131,13 +126,11 @@ def _declare(tx: Change, access: Access, decision: Decision) -> None:
 
 
 def _withdraw(tx: Change, access: Access, decision: Decision) -> None:
-    """Withdraw an open decision with the form's reason, and tell its members by mail."""
     operations.withdraw(tx, decision, read_reason(access.request))
     mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 def _annul(tx: Change, access: Access, decision: Decision) -> None:
-    """Annul a declared result with the form's reason, and tell its members by mail."""
     operations.annul(tx, decision, read_reason(access.request))
     mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 

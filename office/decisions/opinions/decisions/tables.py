@@ -1,8 +1,4 @@
-"""Written decisions and their ballots. Both tables are logged. Times are microseconds.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. A
-subject is a paper's key, such as `written_result:12`.
-"""
+"""Written decisions and their ballots. Both tables are logged. Times are microseconds."""
 
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 

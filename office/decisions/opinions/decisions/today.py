@@ -1,8 +1,4 @@
-"""To-dos: a member's ballot, and an organizer's result to declare or paper to submit.
-
-They concern written decisions: votes that a committee takes without meeting. An organizer is
-somebody who may run such a vote.
-"""
+"""To-dos: a member's ballot, and an organizer's result to declare or paper to submit."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -43,7 +39,6 @@ LACKS_PAPER = (
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """Return the user's to-dos for decisions that lack their result or their paper."""
     access = Access(request.db, request)
     unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
     ballots = queries.ballots_by_decision(request.db, [decision.id for decision in unfinished])

@@ -1,9 +1,4 @@
-"""The list, the form and the page of a written decision, in the office and below `/my`.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. An
-opinion form (an `Inquiry`, or poll) asks all delegates for their views, and is listed here too. A
-matter is a usual kind of question with a prepared wording.
-"""
+"""The list, the form and the page of a written decision, in the office and below `/my`."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
@@ -67,8 +62,6 @@ def _list_row(item: Decision | Inquiry, now: int) -> SievedRow[Decision | Inquir
 
 
 def edit(request: PageRequest) -> Response:
-    """Write a new draft, or change the one in the path."""
-
     def save(tx: Change, form: DecisionForm) -> int:
         if "id" not in request.path:
             return int(tx.insert(decisions, **form.row()))
@@ -101,12 +94,10 @@ def _form(access: Access) -> DecisionForm:
 
 
 def _standing(bodies: Mapping[str, Body]) -> str:
-    """Return the key of the Standing Committee if it is among these bodies, or else ""."""
     return next((key for key, body in bodies.items() if body.kind is BodyKind.STANDING), "")
 
 
 def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show a decision with its ballots, its result and the steps that the user may take."""
     settings = request.site.auth.settings
     access = Access(request.db, request)
     decision = access.requested()
@@ -157,7 +148,6 @@ def draft_version(decision: Decision, body: Body, files: list[Any]) -> str:
 
 
 def download(request: PageRequest) -> Response:
-    """Send one of a decision's attached files."""
     decision = Access(request.db, request).requested()
     return FILES.send(request, [decision.id])
 
@@ -174,7 +164,6 @@ def search_hits(request: PageRequest) -> Iterator[Hit]:
 
 
 def _context(request: PageRequest) -> dict[str, Any]:
-    """Return the template values that all these pages need."""
     return {
         "base": base_path(request),
         "format_deadline": partial(format_deadline, request.user.language),

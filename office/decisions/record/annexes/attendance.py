@@ -21,7 +21,6 @@ UNKNOWN = "unknown"
 
 
 def attendance(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on attendance, or None before the first sitting."""
     export = context.account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
     sittings.sort(key=lambda sitting: sitting.opened_at or "")
@@ -55,7 +54,6 @@ def attendance(context: AnnexContext) -> AnnexContents | None:
 
 
 def _legend(context: AnnexContext) -> Paragraph:
-    """Return the paragraph that explains the signs in the table of delegates."""
     t = context.translate
     meanings = (
         f"{t(f'annexes.sign_{kind}')}: {t(f'annexes.attends_{kind}').lower()}"
@@ -97,7 +95,6 @@ def _delegate_table(
 def _row(
     context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
 ) -> TableRow:
-    """Return the spreadsheet's row for one person at one sitting."""
     kind = context.translate(f"annexes.attends_{_kind(entry)}")
     at = format_time(entry.at) if entry else ""
     remarks = "; ".join(_remarks(context, sitting, person, entry))

@@ -1,8 +1,4 @@
-"""The counting committee's record of each secret ballot.
-
-A sheet is a ballot on persons, with one line for each person. A mark is a choice that a voter can
-make on a line.
-"""
+"""The counting committee's record of each secret ballot."""
 
 from collections.abc import Iterator
 
@@ -24,7 +20,6 @@ from office.text.official.document import Paragraph, Style
 
 
 def counting(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on secret ballots, or None if there was none."""
     records = context.account.counted.get(context.language, {})
     if not records:
         return None
@@ -47,14 +42,12 @@ def counting(context: AnnexContext) -> AnnexContents | None:
 
 
 def _for_annex(block: Counted) -> Content:
-    """Turn a heading of the record into bold text, to keep it out of the annex's outline."""
     if isinstance(block, Paragraph) and block.style is Style.HEADING:
         return Paragraph(block.text, bold=(block.text,))
     return block
 
 
 def _counts(context: AnnexContext, vote: VoteRecord) -> Iterator[TableRow]:
-    """Yield a spreadsheet row for each choice of a ballot."""
     if vote.sheet:
         yield from ((noted_title(context, vote), *row) for row in _sheet(context, vote.sheet))
     elif vote.frozen and vote.tally:
@@ -71,7 +64,6 @@ def _counts(context: AnnexContext, vote: VoteRecord) -> Iterator[TableRow]:
 
 
 def _sheet(context: AnnexContext, sheet: SheetRecord) -> Iterator[TableRow]:
-    """Yield a row for each person and mark of a ballot on persons."""
     posts = {part.id: part.name for part in sheet.parts}
     for line in sheet.lines:
         name = ", ".join(filter(None, (line.name, posts.get(line.part) or line.posts)))

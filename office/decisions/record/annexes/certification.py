@@ -1,8 +1,7 @@
 """Submits true extracts of the issued minutes for signature, and takes back outdated ones.
 
-A true extract is a signed copy of what the minutes say about one decision. It goes out as a paper
-whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part identifies the minutes
-and corrections that it quotes.
+It goes out as a paper whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part
+identifies the minutes and corrections that it quotes.
 """
 
 import re
@@ -103,7 +102,6 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
-    """Make and submit each extract that the job names."""
     session = job.args.session
     with job.office.connect() as connection:
         source = load_issued_minutes(connection, session)

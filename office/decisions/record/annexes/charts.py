@@ -1,7 +1,4 @@
-"""Draws seat plans and charts in black on white: shapes carry the meaning, so copies keep it.
-
-A mark is the symbol on a seat that shows how its delegate voted.
-"""
+"""Draws seat plans and charts in black on white: shapes carry the meaning, so copies keep it."""
 
 import io
 from functools import lru_cache
@@ -19,7 +16,6 @@ LABELS, BAR = 560, 730
 
 
 def png_of(drawing: Drawing) -> bytes:
-    """Draw a seat plan or a chart, and return it as PNG."""
     picture = _plan(drawing) if isinstance(drawing, Seats) else _chart(drawing)
     picture.save(result := io.BytesIO(), "PNG", compress_level=3)
     return result.getvalue()
@@ -51,7 +47,6 @@ def _chart(chart: Chart) -> Image.Image:
 
 
 def _plan(plan: Seats) -> Image.Image:
-    """Draw the hall's seats, each with its mark."""
     hall, left, scale = _hall(tuple(seat[:3] for seat in plan.seats), tuple(plan.legend.items()))
     pen = ImageDraw.Draw(picture := hall.copy())
     for x, y, _, mark in plan.seats:
@@ -80,7 +75,6 @@ def _hall(
 
 
 def _mark(pen: ImageDraw.ImageDraw, x: float, y: float, radius: float, mark: Mark) -> None:
-    """Draw the symbol for a mark, centred on a point."""
     box, stroke = (x - radius, y - radius, x + radius, y + radius), max(1, round(radius / 6))
     if mark is Mark.EMPTY:
         pen.circle((x, y), radius / 3, GREY)

@@ -1,8 +1,4 @@
-"""What an annex holds. The page, the paper and the spreadsheets show the same.
-
-An account is a session's verified record, reduced to what its readers may know. A named vote is one
-that records each delegate's choice.
-"""
+"""What an annex holds. The page, the paper and the spreadsheets show the same."""
 
 from collections.abc import Iterable, Sequence
 from enum import StrEnum, auto
@@ -106,11 +102,9 @@ class AnnexContext:
         return self.account.distinct_name(person)
 
     def by_name(self, people: Iterable[str]) -> list[str]:
-        """Sort people's ids by their names."""
         return sorted(people, key=lambda person: (sort_key(self.account.name_of(person)), person))
 
     def group(self, person: str) -> str:
-        """Return the name of a person's delegate group, or nothing."""
         known = self.account.people.get(person)
         return self._groups.get(known.group or "", "") if known else ""
 

@@ -1,8 +1,4 @@
-"""Files each signed and numbered extract in the dossier of its item.
-
-An extract quotes the minutes on one decision, and a dossier is the set of documents for an agenda
-item. A paper's subject is the key of what it is about, such as `minutes:3`.
-"""
+"""Files each signed and numbered extract in the dossier of its item."""
 
 from sqlalchemy import select
 

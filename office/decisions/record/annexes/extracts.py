@@ -1,8 +1,6 @@
 """The extract of a decision: the minutes' own words on one item and its vote, and no others.
 
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
 An extract is true (certified) only if it quotes issued minutes; otherwise it is marked as a draft.
-Its subject is the key under which the register of outgoing papers keeps it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -113,7 +111,6 @@ def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
 def _opening(
     account: Account, decision: Decision, source: IssuedMinutes, language: str
 ) -> Paragraph:
-    """Return the paragraph that says from which minutes, and on which item, the extract is."""
     title = as_clause(account.items[decision.item].title)
     item = {"place": account.places[decision.item], "title": title}
     if source.paper is None:

@@ -1,9 +1,6 @@
 """Makes the annexes as parts of the minutes and as files.
 
 Whatever draws or typesets is meant to run in a child process.
-
-An account is a session's verified record, reduced to what its readers may know. Its open part
-leaves out what happened behind closed doors.
 """
 
 from collections.abc import Iterable, Iterator
@@ -34,7 +31,6 @@ PRESS_ROWS = 40  # more never fit on a page
 
 
 def annex_contents(account: Account, language: str) -> list[AnnexContents]:
-    """Return the contents of each annex that is not empty."""
     context = AnnexContext(account, language)
     result = (make(context) for make in (attendance, votes, counting, questioning, speaking))
     return [subject for subject in result if subject]
@@ -91,14 +87,12 @@ def render_drawing(drawing: Drawing) -> bytes:
 
 
 def _block(content: Content) -> Block:
-    """Return text or a table unchanged, and a drawing as a rendered picture."""
     if isinstance(content, Paragraph | Table):
         return content
     return Picture(render_drawing(content), content.description)
 
 
 def _blocks(subject: AnnexContents) -> tuple[Block, ...]:
-    """Return an annex as it is printed: each section's heading and contents."""
     return tuple(
         _block(content)
         for section in subject.sections
@@ -110,7 +104,6 @@ def _blocks(subject: AnnexContents) -> tuple[Block, ...]:
 
 
 def _whole(paper: Official, subject: AnnexContents) -> bytes:
-    """Return a whole annex as PDF."""
     return official_pdf(replace(paper, blocks=_blocks(subject)))
 
 

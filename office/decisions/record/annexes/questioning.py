@@ -18,7 +18,6 @@ PROMISES = "number body promise due"
 
 
 def questioning(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on questions and promises, or None if there are none."""
     export = context.account.export
     submitted = [
         question for question in export.questions if question.stage is not QuestionStage.WITHDRAWN

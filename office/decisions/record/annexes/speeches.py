@@ -23,7 +23,6 @@ class SpeakingTime(NamedTuple):
 
 
 def speaking(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on speaking times, or None if no speech has ended."""
     speeches: dict[str, list[int]] = defaultdict(list)
     for speech in context.account.export.speeches:
         if speech.spoken_ms is not None:

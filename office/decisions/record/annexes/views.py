@@ -1,7 +1,6 @@
 """The page of a session's annexes and extracts, and their files.
 
-An extract quotes the minutes on one decision. The page shows nothing of what happened behind closed
-doors.
+The page shows nothing of what happened behind closed doors.
 """
 
 from typing import Any
@@ -47,7 +46,6 @@ WRITERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def index(request: PageRequest) -> Response:
-    """Show a session's annexes, and the state of each decision's extract."""
     context = get_session(request)
     account = account_for(request, context.number)
     return render(
@@ -106,7 +104,6 @@ def certify(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send an annex as PDF or spreadsheet."""
     name = request.path["file"]
     account = account_for(request, get_session(request).number)
     if make := makers_of(account, request.user.language).get(name):
@@ -115,7 +112,6 @@ def file(request: PageRequest) -> Response:
 
 
 def picture(request: PageRequest) -> Response:
-    """Send a seat plan or chart as PNG."""
     name = request.path["file"]
     subjects = annex_contents(
         account_for(request, get_session(request).number), request.user.language
@@ -132,7 +128,6 @@ def picture(request: PageRequest) -> Response:
 
 
 def extract(request: PageRequest) -> Response:
-    """Send the unsigned extract of a decision as PDF or DOCX."""
     session, settings = get_session(request).number, request.site.auth.settings
     account = account_for(request, session)
     name, _, kind = request.path["file"].rpartition(".")

@@ -1,9 +1,4 @@
-"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan.
-
-A vote is declared once the chair has announced its result. A named vote records each delegate's
-choice; a mark is that choice, or the reason why there is none. A verifiable vote is a secret one
-with an encrypted ballot box.
-"""
+"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -133,7 +128,6 @@ def _marks(context: AnnexContext, vote: VoteRecord) -> dict[str, Mark]:
 
 
 def _word(context: AnnexContext, vote: RollCallVote, mark: Mark) -> str:
-    """Return a mark in words."""
     if mark is Mark.UNREACHED:
         (why,) = vote.vote.unreached  # a named vote has no rooms that report
         return context.translate(f"words.unreached.{why}")
@@ -141,7 +135,6 @@ def _word(context: AnnexContext, vote: RollCallVote, mark: Mark) -> str:
 
 
 def _by_name(context: AnnexContext, roll_call_vote: RollCallVote) -> Iterator[TableRow]:
-    """Yield a spreadsheet row for each delegate of a vote."""
     vote = (
         roll_call_vote.number,
         noted_title(context, roll_call_vote.vote),
@@ -159,7 +152,6 @@ def _by_name(context: AnnexContext, roll_call_vote: RollCallVote) -> Iterator[Ta
 def _groups(
     context: AnnexContext, vote: RollCallVote, kinds: tuple[Mark, ...]
 ) -> Iterator[TableRow]:
-    """Yield a row for each delegate group, with its count of each mark."""
     for group, people in context.groups(vote.marks).items():
         counts = Counter(vote.marks[person] for person in people)
         yield (group, *(counts[mark] for mark in kinds))
@@ -199,7 +191,6 @@ def _names(context: AnnexContext, vote: RollCallVote) -> Iterator[Content]:
 
 
 def _seats(context: AnnexContext, vote: RollCallVote) -> Iterator[Seats]:
-    """Yield a vote's seat plan, if any of its delegates has a seat."""
     people = (context.account.people.get(person) for person in vote.marks)
     marks = {person.seat: vote.marks[person.id] for person in people if person}
     seats = tuple(

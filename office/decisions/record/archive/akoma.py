@@ -1,8 +1,4 @@
-"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments.
-
-An account is a session's verified record, reduced to what its readers may know. A line is a
-paragraph of the minutes.
-"""
+"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -38,8 +34,6 @@ IF_ANY = ("unissued", *map(str, Unreached))  # the unreached are also counted in
 
 
 class Voting(NamedTuple):
-    """A vote's outcome and counts, for a `voting` element."""
-
     id: str
     passed: bool
     needed: int
@@ -99,7 +93,6 @@ def resolution_xml(official: Official, council: str, day: str, name: str) -> byt
 
 
 def add(parent: Element, tag: str, words: str = "", /, **attributes: str) -> Element:
-    """Append a child element with this text and these attributes, and return it."""
     element = SubElement(parent, tag, attributes)
     element.text = words or None
     return element
@@ -139,7 +132,6 @@ def add_meta(
 
 
 def add_references(meta: Element, council: str) -> Element:
-    """Add and return the `references` element, with the council and the terms for votes."""
     references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
     add(references, "TLCOrganization", eId="council", href=href, showAs=council)
@@ -167,7 +159,6 @@ def _voting(vote: VoteRecord) -> Voting:
 
 
 def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
-    """Add the outcome and counts of each vote to the `meta` element."""
     if not votes:
         return
     votings = add(add(meta, "analysis", source=COUNCIL), "parliamentary")
@@ -197,7 +188,6 @@ def _sections(body: Element, account: Account, lines: Sequence[DraftLine]) -> No
 
 
 def _under_headings(lines: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
-    """Group lines under their headings."""
     results: list[tuple[str, list[DraftLine]]] = [("", [])]
     for line in lines:
         if line.style in (Style.PART, Style.HEADING):
@@ -220,7 +210,6 @@ def _narratives(section: Element, lines: Iterable[DraftLine]) -> None:
 def _speech(
     section: Element, account: Account, speech: SpeechRecord, lines: Iterable[DraftLine]
 ) -> None:
-    """Add a speech with its speaker, times and lines."""
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"
     spoken = add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
@@ -229,7 +218,6 @@ def _speech(
 
 
 def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) -> None:
-    """Add a resolution's preamble, articles and annexes."""
     root = outline(blocks)
     if root.children and root.blocks:
         _blocks(add(action, "preamble"), root.blocks)
@@ -244,7 +232,6 @@ def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) ->
 
 
 def _contents(element: Element, node: Node) -> None:
-    """Add a node's number, heading, blocks and children to its element."""
     if node.number:
         add(element, "num", node.number)
     if node.heading:

@@ -1,8 +1,4 @@
-"""Adds the documents that were issued for the session, in their original format and as PDF.
-
-The open archive leaves out what happened behind closed doors; the whole archive includes it. A
-rendition is an uploaded file as converted to PDF and pages for reading.
-"""
+"""Adds the documents that were issued for the session, in their original format and as PDF."""
 
 from sqlalchemy import select
 

@@ -1,9 +1,4 @@
-"""Writes a session's archive into an empty folder, and checks it as its readers will.
-
-The open part of the record leaves out what happened behind closed doors; the whole part includes
-it. The head is the digest of the journal's last event, and a holding is the entry for one paper in
-the archive's list.
-"""
+"""Writes a session's archive into an empty folder, and checks it as its readers will."""
 
 from collections.abc import Callable
 from functools import partial
@@ -43,8 +38,6 @@ SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True):
-    """What a finished archive holds."""
-
     session: int
     name: str
     head: str
@@ -110,7 +103,6 @@ def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[],
 
 
 def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
-    """Write the course of the session as Akoma Ntoso XML."""
     account = writer.account
     if account.part is Part.OPEN:
         final = final_lines(writer.settings, writer.office, account.session, account)

@@ -53,8 +53,6 @@ class ArchivedPaper(Struct, kw_only=True):
 
 @dataclass
 class ArchiveWriter:
-    """Writes files into an archive's folder, and collects the papers that it holds."""
-
     settings: Settings
     office: Engine
     account: Account
@@ -82,7 +80,6 @@ class ArchiveWriter:
         return file
 
     def put(self, path: str, content: bytes) -> str:
-        """Write a file, and return its path in the archive."""
         self.room_for(path, len(content)).write_bytes(content)
         self.digests[path] = hash_chunks([content])
         return path
@@ -108,7 +105,6 @@ class ArchiveWriter:
 
 
 def _tee_chunks(chunks: Iterable[bytes], write: Callable[[bytes], int]) -> Iterable[bytes]:
-    """Yield each chunk after passing it to `write`."""
     for chunk in chunks:
         write(chunk)
         yield chunk

@@ -52,7 +52,6 @@ def notices(writer: ArchiveWriter, record: JournalWithBoxes) -> Iterator[str]:
 def write_front(
     writer: ArchiveWriter, record: JournalWithBoxes, spoken: Spoken, clips: Mapping[str, Path]
 ) -> None:
-    """Write `index.html`, `README.txt`, `verify.py` and the viewer's files."""
     account, language, viewer = writer.account, writer.language, writer.folder / VIEWER
     shutil.copyfile(HERE / "verify.py", writer.folder / "verify.py")
     viewer.mkdir()
@@ -75,7 +74,6 @@ def write_front(
 
 
 def _assets() -> list[Path]:
-    """Return the fonts, styles and scripts that the viewer needs."""
     fonts, tokens = bundle_dir("office"), Path(str(files("hub"))) / "client/style/tokens.css"
     named = fonts / "letters.css", fonts / "licences.txt", tokens
     return [*named, *fonts.glob("*.woff2"), *(HERE / VIEWER).iterdir()]

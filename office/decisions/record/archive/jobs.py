@@ -1,8 +1,4 @@
-"""The job that makes an archive's ZIP. It is stored and erased with the dossiers' ZIPs.
-
-`part` says which archive is meant: the open one, or the whole one with what happened behind closed
-doors.
-"""
+"""The job that makes an archive's ZIP. It is stored and erased with the dossiers' ZIPs."""
 
 import shutil
 from collections.abc import Collection
@@ -96,7 +92,6 @@ def _sweep(job: Job, prefix: str) -> None:
 
 
 def _first_half(job: Job, done: int, total: int) -> None:
-    """Report the writing of the folder as the first half of the job's progress."""
     job.progress(done, 2 * total)
 
 
@@ -119,7 +114,6 @@ def _drop(job: Job[SessionArgs]) -> None:
 
 
 def pack_args(job: StoredJob) -> PackArgs:
-    """Return the arguments of a stored job of either kind in `PACK`."""
     return PACK[Part.OPEN].load_args(job.args)
 
 

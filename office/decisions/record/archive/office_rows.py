@@ -1,8 +1,7 @@
 """Exports the office's rows behind an archive's papers as `office.json`, and imports them.
 
 These are the database rows from which an office can be restored. They are copied whole, so only the
-whole archive has them. A rendition is an uploaded file as converted to PDF and pages for reading. A
-speech is `spoken` if the archive has its transcript.
+whole archive has them. A speech is `spoken` if the archive has its transcript.
 """
 
 import json
@@ -73,7 +72,6 @@ def write_rows(
 
 
 def _rows(connection: Connection, column: Column[Any], among: Collection[object]) -> Rows:
-    """Return the rows of a column's table whose value in it is one of these."""
     query = select(column.table).where(column.in_(among)).order_by(*column.table.primary_key)
     return [dict(row) for row in connection.execute(query).mappings()]
 
@@ -129,7 +127,6 @@ def _papers(connection: Connection, writer: ArchiveWriter, digests: set[str]) ->
 def _transcripts(
     connection: Connection, session: int, spoken: Collection[str]
 ) -> dict[Table, Rows]:
-    """Return the rows of the transcripts of these speeches."""
     rows = [
         row
         for row in _rows(connection, transcripts.c.session, [session])

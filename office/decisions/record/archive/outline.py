@@ -1,8 +1,6 @@
 """A resolution as a tree of chapters, articles, clauses and points, each with a lasting id.
 
 An id is made of printed numbers, as in `art_2__cl_1__point_a`, so it survives changes around it.
-
-A unit is an article, a clause (1., 2.) or a point (a), b)).
 """
 
 import re
@@ -75,7 +73,6 @@ def outline(blocks: Sequence[Block], annex: int = 0) -> Node:
 
 
 def _unit(block: Block, id: str) -> Node:
-    """Return the node for a block that begins an article, clause or point."""
     level, mark = mark_in(_text(block))
     assert mark
     node, rest = Node(_UNITS[level - 1], id, mark[0].strip()), _text(block)[mark.end() :]

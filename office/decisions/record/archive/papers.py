@@ -1,9 +1,4 @@
-"""Adds the session's own papers: minutes, resolutions, annexes and other outgoing papers.
-
-The open archive leaves out what happened behind closed doors; the whole archive includes it. A
-paper's subject is the key of what it is about, such as `minutes:3`. A holding is the entry for one
-paper in the archive's list.
-"""
+"""Adds the session's own papers: minutes, resolutions, annexes and other outgoing papers."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -92,7 +87,6 @@ def add_closed_minutes(writer: ArchiveWriter) -> None:
 
 
 def add_annexes(writer: ArchiveWriter) -> None:
-    """Add the annexes' spreadsheets and pages for the press."""
     account, language = writer.account, writer.language
     titles = {}
     for subject in annex_contents(account, language):
@@ -107,7 +101,6 @@ def add_annexes(writer: ArchiveWriter) -> None:
 
 
 def adopted(writer: ArchiveWriter) -> list[AdoptedResolution]:
-    """Return the adopted resolutions that belong in this archive."""
     return adopted_in(writer.settings, writer.office, writer.account)
 
 
@@ -153,13 +146,11 @@ def _placeholder(writer: ArchiveWriter, resolution: AdoptedResolution) -> Offici
 
 
 def _unissued(official: Official) -> Official:
-    """Return a paper marked as not issued."""
     marks = official.mark, text("vi", "archive.mark_unissued")
     return replace(official, mark=" · ".join(filter(None, marks)))
 
 
 def add_others(writer: ArchiveWriter) -> None:
-    """Add the session's other issued papers."""
     for paper in _outgoing(writer):
         if (
             paper.state == State.ISSUED
@@ -199,12 +190,10 @@ def _put_all(
 
 
 def _put_typeset(writer: ArchiveWriter, path: str, official: Official) -> list[str]:
-    """Write a paper in each format, and return the paths."""
     return [writer.put(f"{path}.{end}", make(official)) for end, make in MAKERS.items()]
 
 
 def _copy_files(writer: ArchiveWriter, path: str, paper: OutgoingPaper) -> list[str]:
-    """Copy an outgoing paper's stored files, and return their paths."""
     kept = ((end, getattr(paper, end)) for end in MAKERS)
     return [writer.copy_stored(f"{path}.{end}", digest) for end, digest in kept if digest]
 

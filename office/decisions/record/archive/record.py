@@ -1,9 +1,4 @@
-"""Writes and reads a session's journal and opened boxes: `journal.jsonl` and `counts.json`.
-
-The journal is the session's chain of numbered events, and its head is the last of them. A box holds
-the anonymous ballots of a secret vote. An account is a session's verified record, reduced to what
-its readers may know.
-"""
+"""Writes and reads a session's journal and opened boxes: `journal.jsonl` and `counts.json`."""
 
 import json
 from collections.abc import Mapping
@@ -47,7 +42,6 @@ class JournalWithBoxes(NamedTuple):
 
 
 def record_in(settings: Settings, account: Account) -> JournalWithBoxes:
-    """Load a session's events and boxes from the live database."""
     with read_live(settings) as connection:
         boxes = boxes_of(connection, account.session)
         rows = list(journal.read(connection, account.session))
@@ -68,7 +62,6 @@ def record_of(
 
 
 def meeting_after(rows: list[journal.Row]) -> Meeting:
-    """Replay these events, and return the meeting after the last."""
     meeting = Meeting()
     for step in replay(rows):
         meeting = step.after
@@ -76,7 +69,6 @@ def meeting_after(rows: list[journal.Row]) -> Meeting:
 
 
 def write_record(folder: Path, record: JournalWithBoxes) -> None:
-    """Write `journal.jsonl` and `counts.json` into a folder."""
     lines = (_line(row, record.withheld.get(row.number)) for row in record.rows)
     (folder / JOURNAL).write_bytes(b"".join(msgspec.json.encode(line) + b"\n" for line in lines))
     votes = {
@@ -133,7 +125,6 @@ def read_record(folder: Path) -> tuple[list[journal.Row], dict[str, Box]]:
 
 
 def _row(line: dict[str, Any]) -> journal.Row:
-    """Return the event that a line of the file holds."""
     head = line["number"], line["at"], line["actor"], line["command"], line["name"]
     seal = bytes.fromhex(line["salt"]), bytes.fromhex(line["digest"])
     return journal.Row(*head, line["body"].encode(), *seal)

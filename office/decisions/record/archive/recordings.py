@@ -1,8 +1,4 @@
-"""Adds the audio of the archive's speeches and votes, and the speeches' transcripts.
-
-An account is a session's verified record, reduced to what its readers may know. A clip is the audio
-of one speech or vote.
-"""
+"""Adds the audio of the archive's speeches and votes, and the speeches' transcripts."""
 
 import shutil
 from collections.abc import Iterator

@@ -1,9 +1,8 @@
 """Decides which events an archive gives only as a hash, so that the chain can still be checked.
 
-The chain is the journal, in which each event's digest covers the one before. Only the open archive
-withholds events. It gives one only if `hub/record/may_leave.py` lists all of its texts and its
-reason holds no private detail. It never gives one behind closed doors, on a secret item, or of a
-vote whose ballots nobody may see. A veil is a period behind closed doors.
+Only the open archive withholds events. It gives one only if `hub/record/may_leave.py` lists all of
+its texts and its reason holds no private detail. It never gives one behind closed doors, on a
+secret item, or of a vote whose ballots nobody may see.
 """
 
 import json
@@ -88,8 +87,6 @@ def _is_unseen(vote: Vote) -> bool:
 
 
 class _EventFilter:
-    """Decides for each event whether the open archive withholds it."""
-
     def __init__(self, account: Account, meeting: Meeting) -> None:
         export, self.account, self.meeting = account.export, account, meeting
         self.veils = meeting.privacy.veils if meeting.settings.closed_stops_export else ()
@@ -105,7 +102,6 @@ class _EventFilter:
         }
 
     def withholds(self, row: Row) -> bool:
-        """Return whether an event's contents must be left out."""
         body = json.loads(row.body)
         if row.name in BEGINNINGS:
             body[BEGINNINGS[row.name]] = str(row.number)

@@ -1,7 +1,4 @@
-"""Tells whether anything that an archive holds was taken back since the archive was begun.
-
-A rendition is the PDF and the pages made from one uploaded file.
-"""
+"""Tells whether anything that an archive holds was taken back since the archive was begun."""
 
 from sqlalchemy import Engine, func, or_, select
 

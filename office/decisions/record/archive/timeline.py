@@ -1,8 +1,4 @@
-"""The session's moments in order, worded for the list and display of the archive's page.
-
-A moment is one entry in that list, such as a speech, a vote's opening or its result. An account is
-a session's verified record, reduced to what its readers may know.
-"""
+"""The session's moments in order, worded for the list and display of the archive's page."""
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
@@ -215,5 +211,4 @@ class Timeline:
 
 
 def _time(moment: str) -> int:
-    """Convert an ISO timestamp to milliseconds."""
     return round(datetime.fromisoformat(moment).timestamp() * 1000)

@@ -1,8 +1,4 @@
-"""The page on which a session's archive is made and fetched.
-
-`part` says which archive is meant: the open one, or the whole one with what happened behind closed
-doors. A paper's subject is the key of what it is about, such as `minutes:3`.
-"""
+"""The page on which a session's archive is made and fetched."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -39,7 +35,6 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 
 
 def index(request: PageRequest) -> Response:
-    """Show what the archive would hold, and the user's latest jobs that make it."""
     context = get_session(request)
     issued = _issued(request.db, context)
     secret = request.db.execute(select(paper_items).filter_by(session=context.number)).all()
@@ -114,7 +109,6 @@ def current_version(request: PageRequest, context: SessionContext) -> str:
 
 
 def _issued(connection: Connection, context: SessionContext) -> list[str]:
-    """Return the subjects of a session's issued papers."""
     query = select(outgoing.c.subject).filter_by(
         session=context.number, state=operations.State.ISSUED
     )
@@ -127,7 +121,6 @@ def _archive_version(context: SessionContext, issued: list[str]) -> list[int]:
 
 
 def _parts(context: SessionContext) -> tuple[Part, ...]:
-    """Return the parts of the record that the user may archive."""
     return tuple(Part) if context.roles & WHOLE_FOR else (Part.OPEN,)
 
 
@@ -148,7 +141,6 @@ def _latest(
 
 
 def _is_stored(request: PageRequest, context: SessionContext, part: Part) -> bool:
-    """Return whether the store has a current ZIP of this part."""
     name = zip_name(request.site.office, context.number, part)
     return storage_key(name) in stored_bundles(request.site.auth.settings)
 

@@ -1,8 +1,4 @@
-"""Drafts the minutes from an account. Every line names the events that it rests on.
-
-An account is a session's verified record, reduced to what its readers may know. A line is one
-paragraph of the minutes.
-"""
+"""Drafts the minutes from an account. Every line names the events that it rests on."""
 
 from office.decisions.record.drafting.lines import DraftLine, SpeechText, Wording
 from office.decisions.record.drafting.minutes import draft

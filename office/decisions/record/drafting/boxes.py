@@ -1,10 +1,4 @@
-"""The lines about verifiable votes: each box, broken sealings, and what became of the keys.
-
-A verifiable vote is a secret one with an encrypted ballot box. Sealing is the step in which the
-members who hold the box's keys make them. A line is one paragraph of the minutes, with a lasting
-key and the journal events that it rests on. A text block is a standard sentence of the minutes,
-which the office may reword.
-"""
+"""The lines about verifiable votes: each box, broken sealings, and what became of the keys."""
 
 from collections.abc import Iterator
 from itertools import groupby

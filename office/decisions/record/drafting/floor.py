@@ -1,9 +1,4 @@
-"""The lines about speeches, written opinions, groups' summaries, questions and promises.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-An account is a session's verified record, reduced to what its readers may know. A question is one
-that a delegate puts to an office-holder.
-"""
+"""The lines about speeches, written opinions, groups' summaries, questions and promises."""
 
 from collections.abc import Iterator, Mapping
 
@@ -96,7 +91,6 @@ def respondent(name: str, question: QuestionRecord) -> str:
 
 
 def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLine:
-    """Return the line that says who spoke, where, when and for how long."""
     spoken = speech.spoken_ms
     room = next(entry.name for entry in account.export.rooms if entry.id == speech.room)
     text = wording.block(
@@ -161,7 +155,6 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
 
 
 def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield a line for each opinion that was given in writing."""
     written = {
         happening.at: happening.number
         for happening in account.happenings

@@ -1,8 +1,4 @@
-"""A line of the minutes, and the text blocks from which lines are worded.
-
-A line is one paragraph. A text block is a standard sentence of the minutes, which the office may
-reword. The catalogue is the software's own set of translated texts.
-"""
+"""A line of the minutes, and the text blocks from which lines are worded."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -55,7 +51,6 @@ class Wording(Struct, frozen=True):
     changed: Mapping[str, str] = {}
 
     def originals(self) -> dict[str, str]:
-        """Return the standard text of each block, by name."""
         texts = catalogue(self.language).area("record")
         result = ((BLOCK.fullmatch(key), words) for key, words in texts.items())
         return {key[1]: choose_plurals(words, {}) for key, words in result if key}
@@ -75,12 +70,10 @@ class Wording(Struct, frozen=True):
         return text(self.language, key, **values)
 
     def hour(self, moment: str) -> str:
-        """Return the time of day of an ISO timestamp, in words."""
         at = to_local_time(moment)
         return self.word("record.hour", hour=f"{at:%H}", minute=f"{at:%M}")
 
     def day(self, moment: str) -> str:
-        """Return the date of an ISO timestamp, in words."""
         at = to_local_time(moment)
         month = f"{at:%m}" if at.month < 3 else at.month  # as the decree asks
         return self.word("record.day", day=f"{at:%d}", month=month, year=at.year)

@@ -1,8 +1,4 @@
-"""The lines that record a loss of data and the chair's decision. No office can reword them.
-
-A loss is a stretch of journal events that a server failure destroyed. A line is one paragraph of
-the minutes.
-"""
+"""The lines that record a loss of data and the chair's decision. No office can reword them."""
 
 from collections.abc import Iterator
 

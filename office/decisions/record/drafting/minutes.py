@@ -1,10 +1,4 @@
-"""Puts the lines in order: the heading, then sitting by sitting and item by item, then the end.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-An account is a session's verified record, reduced to what its readers may know. A span is a time
-during which an agenda item was under way. A text block is a standard sentence of the minutes, which
-the office may reword.
-"""
+"""Puts the lines in order: the heading, then sitting by sitting and item by item, then the end."""
 
 from collections.abc import Iterable, Iterator, Mapping
 

@@ -1,6 +1,5 @@
 """Orders a sitting's lines as things happened, keeping together what belongs to one item.
 
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
 A line is placed by the first of those events.
 """
 
@@ -28,7 +27,6 @@ class Span:
     rooms: set[str]  # where it has not ended
 
     def covers(self, number: int) -> bool:
-        """Return whether the item was under way at the event with this number."""
         return self.start <= number and (bool(self.rooms) or number <= self.last.number)
 
 

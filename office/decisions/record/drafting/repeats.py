@@ -2,9 +2,7 @@
 
 They use no text blocks, so that an office cannot reword them away.
 
-A text block is a standard sentence of the minutes, which the office may reword. A line is one
-paragraph of the minutes, with a lasting key and the journal events that it rests on. Where a
-function takes `line`, that is the vote's own line, which it copies with a new key and text.
+Where a function takes `line`, that is the vote's own line, which it copies with a new key and text.
 """
 
 from collections.abc import Iterable, Iterator
@@ -35,7 +33,6 @@ ENDS = frozenset({"ResultDeclared", "SheetDeclared", "VoteAnnulled", "BoxLost"})
 def repeat_lines(
     account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
 ) -> Iterator[DraftLine]:
-    """Yield the line that says why a vote was repeated, if it was."""
     if earlier := _declaration_times(account, wording, vote.replaces):
         text = wording.word("record.repeats", when=earlier, reason=_reason(wording, [vote]))
     elif vote.repeat_reason:
@@ -182,7 +179,6 @@ def _annulment_key(account: Account, event: int) -> str:
 
 
 def _declaration_times(account: Account, wording: Wording, votes: Iterable[str]) -> str:
-    """Return when these votes were declared, in words."""
     moments = (account.votes[vote].declared_at for vote in votes if vote in account.votes)
     return join_clauses(f"{wording.hour(at)}, {wording.day(at)}" for at in moments if at)
 

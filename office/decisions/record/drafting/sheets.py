@@ -1,8 +1,4 @@
-"""The lines of elections and other ballots on persons: the adopted list, and the counts.
-
-A line is one paragraph of the minutes. A sheet is a ballot on persons, and a mark is a choice that
-a voter can make for a person on it.
-"""
+"""The lines of elections and other ballots on persons: the adopted list, and the counts."""
 
 from collections.abc import Iterator
 

@@ -1,8 +1,4 @@
-"""The lines of a sitting itself: who attended, the quorum, breaks, closed doors and its end.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-A mandate is a person's standing as a delegate.
-"""
+"""The lines of a sitting itself: who attended, the quorum, breaks, closed doors and its end."""
 
 import re
 from collections.abc import Iterator
@@ -185,7 +181,6 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
 
 
 def closing(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:
-    """Yield the line that says when a sitting closed, if it has."""
     if sitting.closed_at:
         text = wording.block("sitting_closed", hour=wording.hour(sitting.closed_at))
         yield DraftLine(

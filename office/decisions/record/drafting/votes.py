@@ -1,8 +1,6 @@
 """The lines of amendments and votes: counts, percentages and what came of them.
 
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-A vote is declared when the chair announces its result. `frozen` has the numbers of delegates as
-they were fixed when the vote opened.
+`frozen` has the numbers of delegates as they were fixed when the vote opened.
 """
 
 from collections.abc import Iterator
@@ -35,7 +33,6 @@ from office.text.official.citations import format_citation
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield the lines of all amendments and votes, unordered."""
     for amendment in account.amendments:
         block = "amendment_withdrawn" if amendment.outcome is Outcome.WITHDRAWN else "amendment"
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""
@@ -102,7 +99,6 @@ def vote_lines(
 
 
 def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
-    """Yield a phrase for each version of a draft or annex that a vote was on."""
     for text in vote.texts:
         hidden = text.restricted and text.annex  # the minutes go to people who may not know of it
         if text.item in account.items and text.item not in account.secret and not hidden:
@@ -111,7 +107,6 @@ def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[
 
 
 def _amendments(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
-    """Yield a phrase for each adopted amendment that the voted text includes."""
     proposed = {amendment.id: amendment for amendment in account.amendments}
     for amendment in (proposed[key] for key in account.amended.get(vote.id, ())):
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""

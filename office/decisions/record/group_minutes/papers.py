@@ -1,10 +1,4 @@
-"""Lists the discussions that groups have ended, and words the minutes of each.
-
-During a session, delegates split into groups, each in its own room, to discuss agenda items. A
-paper's subject is the key under which it is stored. An edition is one version of a paper that was
-submitted for signature. An account is a session's verified record, reduced to what its readers may
-know.
-"""
+"""Lists the discussions that groups have ended, and words the minutes of each."""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -41,15 +35,12 @@ WORDING = Wording()
 
 
 class Discussion(NamedTuple):
-    """One group's discussion of one item."""
-
     session: int
     room: Room
     item: Item
 
     @property
     def subject(self) -> str:
-        """The subject under which its minutes are kept."""
         return f"{KIND}:{self.session}:{self.room.id}:{self.item.id}"
 
 

@@ -1,9 +1,4 @@
-"""An act's first and last days, as later acts leave them. It reads no database or clock.
-
-An act is a legal document, and its days are those on which it is in force. Some of its parts may
-have days of their own. A redating is a change that a later act makes to such a day. A place is an
-article, clause or point of an act.
-"""
+"""An act's first and last days, as later acts leave them. It reads no database or clock."""
 
 from collections.abc import Iterable
 from datetime import date, timedelta

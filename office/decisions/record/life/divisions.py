@@ -1,9 +1,4 @@
-"""Finds the articles of a repealed or suspended chapter or section in its act's text.
-
-A relation is what one legal act does to another, such as amending or repealing it. Its `part` is
-the wording that says what it concerns ("Chương II"), and its `places` are the articles, clauses and
-points so named.
-"""
+"""Finds the articles of a repealed or suspended chapter or section in its act's text."""
 
 import re
 from collections.abc import Iterable, Sequence

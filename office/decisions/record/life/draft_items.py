@@ -1,8 +1,4 @@
-"""Selects the drafts together with their agenda items.
-
-A draft is a resolution or report on its way to a session. Its subject, such as `draft:12`, is the
-key under which it is placed on an agenda.
-"""
+"""Selects the drafts together with their agenda items."""
 
 from sqlalchemy import ColumnElement, Text, cast, func, literal, select
 

@@ -1,11 +1,4 @@
-"""Works out the force of a provision on a day. It reads neither a database nor a clock.
-
-An act is a legal document, and force is whether it applies. A relation is what one legal act does
-to another, such as amending or repealing it. A place is an article, clause or point of an act. The
-acting place is the provision that makes a relation. An amendment lapses when the text that it
-amends no longer applies. A redating changes another act's first or last day; if it is unclear, the
-act has bounds: a shortest and a longest possible life.
-"""
+"""Works out the force of a provision on a day. It reads neither a database nor a clock."""
 
 import re
 from collections import defaultdict
@@ -455,7 +448,6 @@ class _ForceCalculator:
         return "lapsed" if wholly else "partly_lapsed", affected
 
     def _amendments_by(self, key: str, day: date) -> list[_Amendment]:
-        """Return all amendments that an act makes, and cache them."""
         if key not in self._amended and self._depth <= MAX_DEPTH:
             self._amended[key] = []
             self._depth += 1
@@ -566,5 +558,4 @@ def _last_day(relation: Relation, acting_place: Place) -> date:
 
 
 def _strongest(statuses: Iterable[str]) -> str:
-    """Return the status that overrules the others."""
     return max(statuses, key=_RANKS.__getitem__)

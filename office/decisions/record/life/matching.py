@@ -1,6 +1,6 @@
 """Decides which acts a citation can mean, since different issuers use the same numbers.
 
-An act is a legal document. An empty issuer means this council, and None an unknown one.
+An empty issuer means this council, and None an unknown one.
 """
 
 import re

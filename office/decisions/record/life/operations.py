@@ -1,9 +1,6 @@
 """Enters resolutions, their stages and their relations.
 
-A stage is a dated step from proposal to expiry. A relation is what one legal act does to another,
-such as amending or repealing it. Relations that are typed or imported are rows of `links`. A `Life`
-is an act or a proposal (one without a number yet), and `effects` is the loaded register of acts and
-relations. `typed` holds a form's values.
+`typed` holds a form's values.
 """
 
 from collections.abc import Mapping
@@ -130,7 +127,6 @@ def remove(tx: Change, life: Life) -> None:
 
 
 def mark(tx: Change, key: str, stage: str, day: date, paper: str) -> None:
-    """Save the day and paper of one stage of a resolution."""
     identity = {"resolution": key, "stage": stage}
     if known := tx.connection.scalar(select(stages.c.id).filter_by(**identity)):
         tx.update(stages, known, day=day, paper=paper)

@@ -1,9 +1,4 @@
-"""Loads the resolutions whose stages are tracked: those of sessions, and those entered.
-
-A stage is a step from proposal to expiry. An entered act was typed or imported, not adopted at a
-session held here. A subject is the key of a session's resolution among the outgoing papers.
-`effects` is the loaded register of acts.
-"""
+"""Loads the resolutions whose stages are tracked: those of sessions, and those entered."""
 
 from collections.abc import Collection
 from datetime import date

@@ -1,10 +1,4 @@
-"""Finds what each relation does to the provisions that give another act's first and last days.
-
-A relation is what one legal act does to another, such as amending or repealing it. A place is an
-article, clause or point of an act. A rewording is the new text that an amendment puts at a place. A
-redating is the resulting change to the day on which an act, or a part of it, starts or ends. A
-reading is what the library's parser found in an act's text.
-"""
+"""Finds what each relation does to the provisions that give another act's first and last days."""
 
 import re
 from collections import defaultdict

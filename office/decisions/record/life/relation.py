@@ -1,9 +1,4 @@
-"""What one act does to another, or says about the dates of its own parts.
-
-An act is a legal document, and a relation is, for example, an amendment or a repeal. A place is an
-article, clause or point of an act. A relation's `part` is the wording that says what it concerns
-("khoản 2 Điều 3"), and its `places` are parsed from that; with no `part` it concerns the whole act.
-"""
+"""What one act does to another, or says about the dates of its own parts."""
 
 import re
 from collections.abc import Iterable
@@ -92,7 +87,6 @@ class Relation(Struct, frozen=True):
 
     @property
     def name(self) -> Name:
-        """The number and year of the cited act."""
         return self.cited.notation, self.cited.year
 
     @property
@@ -187,7 +181,6 @@ class Relation(Struct, frozen=True):
 
 
 def limits_of(until: date | None, area: str) -> list[Limit]:
-    """Return the limits for a last day and an area, each if it is given."""
     limits = [Limit("life.limit_until", f"{until:%d/%m/%Y}")] if until else []
     return [*limits, Limit("life.limit_area", area)] if area else limits
 
@@ -198,7 +191,6 @@ def contains(outer: Place, inner: Place) -> bool:
 
 
 def overlaps(first: Place, other: Place) -> bool:
-    """Return whether either place contains the other."""
     return contains(first, other) or contains(other, first)
 
 

@@ -1,7 +1,6 @@
 """Finds the numbers that resolutions had before they were corrected or issued again.
 
-A name is a resolution's number and year. An edition is one version of a paper that was submitted
-for signature. A typed resolution was entered by hand, not adopted at a session held here.
+A name is a resolution's number and year.
 """
 
 from typing import Any

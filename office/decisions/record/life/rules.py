@@ -1,9 +1,4 @@
-"""The stages of a resolution's life, the rules for their days, and the keys of acts.
-
-An act is a legal document. An entered act was typed or imported, not adopted at a session held
-here. A relation is what one legal act does to another, such as amending or repealing it. A place is
-an article, clause or point of an act.
-"""
+"""The stages of a resolution's life, the rules for their days, and the keys of acts."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date

@@ -1,10 +1,6 @@
 """Entered acts, and the stages, drafts and relations of all acts.
 
 A column named `resolution` holds an act's key: see `entered_key`.
-
-An act is a legal document. An entered act was typed or imported, not adopted at a session held
-here. A stage is a dated step from proposal to expiry. A relation is what one legal act does to
-another, such as amending or repealing it. A link is a stored relation.
 """
 
 from sqlalchemy import (

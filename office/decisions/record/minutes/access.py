@@ -22,15 +22,12 @@ SECRETARY = frozenset({Role.SECRETARY})
 
 
 class MinutesContext(Struct, frozen=True):
-    """The session and the part of its minutes that a page is about."""
-
     held: SessionContext
     account: Account
     language: str  # the council's, in which the minutes are written
 
     @property
     def closed(self) -> bool:
-        """Whether these are the minutes of the closed sittings."""
         return self.account.part is Part.WHOLE
 
     @property
@@ -42,7 +39,6 @@ class MinutesContext(Struct, frozen=True):
         return bool(self.held.roles & (SECRETARY if self.closed else RECORD_KEEPERS))
 
     def minutes(self, connection: Connection) -> Minutes:
-        """Load the minutes as they stand."""
         return minutes_of(connection, self.account, self.language)
 
 

@@ -1,8 +1,6 @@
 """Finds what changed after the minutes were adopted or submitted, and tells the secretary.
 
-The council may adopt its minutes by a vote. A happening is an event of the session's journal, and a
-line is a paragraph of the minutes. A correction is a separate paper that changes minutes after they
-are issued.
+The council may adopt its minutes by a vote.
 """
 
 import re
@@ -69,7 +67,6 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
 
 
 def _time(happening: Happening) -> float:
-    """Return an event's time in microseconds."""
     return to_local_time(happening.at).timestamp() * 1_000_000
 
 
@@ -82,7 +79,6 @@ def later_edits(account: Account, entries: Iterable[Entry]) -> int:
 
 
 def warnings_of(connection: Connection, minutes: Minutes) -> dict[str, object]:
-    """Return the values of `warnings.html`."""
     return {
         "later_decisions": later_decisions(connection, minutes.account, minutes.language),
         "later_edits": later_edits(minutes.account, minutes.entries),

@@ -1,8 +1,4 @@
-"""The lines and files of the minutes, for the command line, the archive and extracts.
-
-A line is one paragraph. A correction is a separate paper that changes minutes after they are
-issued. A paper's subject is the key of what it is about, such as `minutes:3:correction:1`.
-"""
+"""The lines and files of the minutes, for the command line, the archive and extracts."""
 
 from msgspec.structs import replace
 from sqlalchemy import Engine
@@ -79,7 +75,6 @@ def _has_private_details(docx: bytes) -> bool:
 
 
 def name_of(subject: str) -> str:
-    """Return the file name, without extension, for the subject of minutes or a correction."""
     _, _, correction = subject.partition(":correction:")
     return f"{NAME}-dinh-chinh-{correction}" if correction else NAME
 

@@ -1,8 +1,7 @@
 """Remembers fingerprints of each exported DOCX, to recognise an upload that lacks its origin.
 
 The origin is the note inside a DOCX that says which paper it was exported from. A mark is the
-fingerprint of one line (paragraph). The two parts are the open minutes and those of the closed
-sittings.
+fingerprint of one line (paragraph).
 """
 
 from collections.abc import Sequence

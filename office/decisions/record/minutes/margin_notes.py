@@ -1,8 +1,4 @@
-"""What stands beside a line: its events in plain words, and what was edited in it.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-An account is a session's verified record, reduced to what its readers may know.
-"""
+"""What stands beside a line: its events in plain words, and what was edited in it."""
 
 from functools import partial
 from typing import NamedTuple
@@ -19,8 +15,6 @@ AROUND = 20  # events shown before and after a line's own
 
 
 class Moment(NamedTuple):
-    """An event as it is listed beside a line."""
-
     number: int
     hour: str
     words: str

@@ -1,7 +1,6 @@
 """Puts issued minutes at the top of the next session's programme, with the signed papers.
 
-`course` is the history of the minutes' submitted papers: the minutes and their corrections. A paper
-is withheld if it names a state secret.
+A paper is withheld if it names a state secret.
 """
 
 from typing import NamedTuple

@@ -1,8 +1,7 @@
 """Changes, inserts and deletes lines, each with its reason, and takes such an edit back.
 
-A line is one paragraph of the minutes, and an entry is a line with its manual edit. An edit is
-pending until its paper is issued. `seen` is the fingerprint of the line as the editor saw it. A row
-whose `holds` is false is an edit that was taken back.
+`seen` is the fingerprint of the line as the editor saw it. A row whose `holds` is false is an edit
+that was taken back.
 """
 
 from collections.abc import Iterable
@@ -127,12 +126,10 @@ def _require_unlocked(tx: Change, minutes: Minutes) -> None:
 
 
 def _line_key(minutes: Minutes, key: str) -> dict[str, object]:
-    """Return the columns that identify the edit of a line."""
     return {"session": minutes.account.session, "layer": minutes.layer, "key": key}
 
 
 def _within(raw_value: str, limit: int) -> str:
-    """Return a text, or refuse it if it is longer than the limit."""
     if len(raw_value) > limit:
         raise UserError("parts.too_long", count=len(raw_value), limit=limit)
     return raw_value

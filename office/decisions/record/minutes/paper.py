@@ -1,8 +1,4 @@
-"""The minutes and their corrections as official papers.
-
-A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
-(line) of the minutes together with its manual edit, if any. An edit is pending until it is issued.
-"""
+"""The minutes and their corrections as official papers."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -30,7 +26,6 @@ def places_of(minutes: Minutes) -> Places:
 
 
 def recipients_in(raw_value: str) -> tuple[str, ...]:
-    """Split typed recipients into tidy names."""
     return tuple(filter(None, map(tidy, split_recipients(raw_value))))
 
 
@@ -46,7 +41,6 @@ def with_term(session: str, term: str, language: str) -> str:
 
 
 def _session_of(minutes: Minutes) -> str:
-    """Return the session's name with its term."""
     session = minutes.account.export.session
     return with_term(session.name, session.term, minutes.language)
 

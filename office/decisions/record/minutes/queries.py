@@ -1,10 +1,4 @@
-"""Reads the minutes as they stand: drafted, submitted, issued or being corrected.
-
-A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
-(line) of the minutes together with its manual edit, if any. A layer is the set of edits that go
-into one paper: the open minutes, the closed sittings' minutes, or one correction. A paper's subject
-is the key of what it is about, such as `minutes:3`.
-"""
+"""Reads the minutes as they stand: drafted, submitted, issued or being corrected."""
 
 import msgspec
 from msgspec import Struct
@@ -117,7 +111,6 @@ class Minutes(Struct, frozen=True):
 
 
 def load_history(connection: Connection, session: int) -> PaperHistory:
-    """Load every paper that was submitted of a session's minutes."""
     subject = outgoing.c.subject
     of_minutes = (subject == f"minutes:{session}") | subject.startswith(f"minutes:{session}:")
     query = select(outgoing, IS_WITHHELD.label("withheld")).join_from(outgoing, editions)
@@ -155,7 +148,6 @@ def has_edition(connection: Connection, paper: int) -> bool:
 
 
 def submitted_entries(connection: Connection, paper: int) -> list[Entry]:
-    """Return the lines of a paper as they were submitted."""
     kept = connection.scalar(select(editions.c.entries).filter_by(paper=paper))
     return msgspec.convert(kept, list[Entry])
 

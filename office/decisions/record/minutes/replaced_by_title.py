@@ -27,7 +27,6 @@ NOTICE = "minutes.title_replaced"
 
 
 def todos(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each such notice that the user has not opened."""
     notices = list_notices(request.db, request.session.person)
     for notice in notices:
         if notice.key == NOTICE and notice.read_at is None:

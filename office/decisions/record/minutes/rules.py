@@ -1,8 +1,7 @@
 """Applies manual edits to the drafted lines, and finds those that somebody should look at.
 
-A line is one paragraph of the minutes, drafted from the session's journal. Its figures are the
-counts that it takes from there, and its verdict says whether a vote passed; edits must change
-neither.
+Its figures are the counts that it takes from there, and its verdict says whether a vote passed;
+edits must change neither.
 """
 
 import re
@@ -151,7 +150,6 @@ def fingerprint_line(paragraph: Paragraph) -> str:
 
 
 def lines_of(entries: Iterable[Entry]) -> list[DraftLine]:
-    """Return the lines that are not deleted."""
     return [entry.line for entry in entries if entry.line.text]
 
 
@@ -193,7 +191,6 @@ def _nearest(base: Sequence[Entry], edit: ManualEdit) -> str:
 
 
 def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
-    """Return an entry with an edit applied, if there is one."""
     if edit is None:
         return entry
     was = entry.line

@@ -1,7 +1,6 @@
 """The office's settings for minutes: its text blocks, its usual recipients and its deadline.
 
-A text block is a standard sentence of the minutes, which the office may reword. A slot is a
-placeholder in it, stored as `{name}` and shown as words in square brackets.
+A slot is a placeholder in it, stored as `{name}` and shown as words in square brackets.
 """
 
 from typing import NamedTuple
@@ -49,7 +48,6 @@ class Block(NamedTuple):
 
 
 def slots_of(name: str, original: str) -> list[str]:
-    """Return the names of the placeholders that a text block may use."""
     more = ["presenter", "title"] if name.startswith("kind_") else []
     if name == "journal":
         more = ["digest"]
@@ -99,7 +97,6 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
 def index(
     request: PageRequest, form: CustomsForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show the text blocks, the usual recipients and the deadline."""
     language = request.site.auth.settings.language
     wording, usual = wording_of(request.db, language), load_settings(request.db, language)
     shown_blocks = [
@@ -152,7 +149,6 @@ def _save_block(tx: Change, request: PageRequest, name: str) -> None:
 
 
 def _save_customs(request: PageRequest) -> Response:
-    """Save the deadline and the usual recipients."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         usual = load_settings(tx.connection, request.site.auth.settings.language)
         form = CustomsForm(request.user.language, request.form, asdict(usual))

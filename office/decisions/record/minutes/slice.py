@@ -29,7 +29,6 @@ from office.sessions.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the checklist's line that says how far the minutes are."""
     t = partial(text, request.user.language)
     course = load_history(request.db, context.number)
     if course.issued:

@@ -1,7 +1,6 @@
 """The secretary approves the lines; a job then makes the paper, submits it and so locks them.
 
-A line is one paragraph of the minutes. `seen` is the fingerprint of all lines as the secretary
-approved them. A correction is a separate paper that changes minutes after they are issued.
+`seen` is the fingerprint of all lines as the secretary approved them.
 """
 
 import msgspec
@@ -100,7 +99,6 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
 
 
 def _chosen(request: PageRequest, minutes: Minutes) -> tuple[dict[str, str], str, str]:
-    """Return the signers, the recipients and the title that the form names."""
     signers, recipients = {}, request.form.get("recipients", "")
     for field, candidates in paper.places_of(minutes).items():
         signers[field] = request.form.get(field, "")

@@ -1,7 +1,7 @@
 """Manual edits, settings and submitted lines of the minutes. The draft is never stored.
 
-A line is one paragraph. `blocks` has the standard sentences that the office has reworded, and
-`customs` its deadline and usual recipients.
+`blocks` has the standard sentences that the office has reworded, and `customs` its deadline and
+usual recipients.
 """
 
 from sqlalchemy import (

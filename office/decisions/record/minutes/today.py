@@ -25,7 +25,6 @@ LATEST = 5  # sessions that are looked at
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """Return a to-do for each recent session whose minutes need the user's attention."""
     if not request.user.first_session(RECORD_KEEPERS):
         return []
     outlines, todos = request.site.sessions.outlines(), list(replaced_by_title.todos(request))

@@ -1,9 +1,4 @@
-"""The minutes beside the journal, and the changing of one line.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-The journal is the session's log of events. A layer names the paper that edits go into: the minutes,
-or a correction of issued minutes.
-"""
+"""The minutes beside the journal, and the changing of one line."""
 
 from pathlib import Path
 from typing import NamedTuple
@@ -54,7 +49,6 @@ class Clip(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the minutes. The page's script asks for the side panel alone for another line."""
     # First, so that it is never ahead of the lines.
     progress = _progress(request, get_session(request).number)
     context = get_context(request)
@@ -87,7 +81,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[str, object]:
-    """Return the values of the side panel for the chosen line."""
     return {
         "chosen": chosen,
         "journal": margin_notes.journal_of(context.account, chosen.line, request.user.language),
@@ -98,7 +91,6 @@ def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[
 def _page_values(
     request: PageRequest, context: MinutesContext, minutes: Minutes
 ) -> dict[str, object]:
-    """Return the values for the rest of the page: warnings, approval and issuing."""
     warnings = warnings_of(request.db, minutes)
     standing = [] if context.closed else minutes.course.standing
     return {
@@ -142,7 +134,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def save(request: PageRequest) -> Response:
-    """Change, insert, delete or restore one line."""
     context, key = get_context(request), request.form.get("line", "")
     try:
         if not context.may_write:
@@ -163,7 +154,6 @@ def save(request: PageRequest) -> Response:
 
 
 def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
-    """Return the edit that the form asks for."""
     action, raw_value = request.form.get("act"), request.form.get("text", "")
     if action != "delete" and not raw_value.strip():
         raise UserError("minutes.text_needed")
@@ -200,7 +190,6 @@ def _progress(request: PageRequest, session: int) -> str:
 
 
 def clip(request: PageRequest) -> Response:
-    """Send the audio of a speech."""
     if sound := _clip(request, get_context(request), request.path["speech"]):
         return download(request, sound.file, sound.file.name, inline=True, media_type="audio/mpeg")
     raise NotFound

@@ -1,7 +1,7 @@
 """Takes the minutes back from Word. Each changed line becomes an edit with a reason.
 
-A line is one paragraph. A file's origin says which paper it was exported from, with fingerprints
-(marks) of each line's text and format at that time.
+A file's origin says which paper it was exported from, with fingerprints (marks) of each line's text
+and format at that time.
 """
 
 from collections import Counter

@@ -62,13 +62,11 @@ def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> 
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form for uploading a DOCX."""
     context = get_context(request)
     return render(request, "minutes/word.html", refusal=refusal, held=context.held, visit=context)
 
 
 def take(request: PageRequest) -> Response:
-    """Take the changes of an uploaded DOCX into the minutes."""
     context, reason = get_context(request), request.form.get("reason", "")
     target = MinutesTarget(context.account, context.language, context.path, reason)
     try:

@@ -9,13 +9,10 @@ from office.sessions.session.access import SessionContext
 
 
 class SittingContext(NamedTuple):
-    """The sitting a page is about."""
-
     held: SessionContext
     sitting: Sitting
     shelf: RecordingFolder
 
     @property
     def path(self) -> str:
-        """The address of the sitting's playback page."""
         return f"{self.held.path}/recordings/{quote(self.sitting.id, safe='')}"

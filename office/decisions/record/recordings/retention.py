@@ -1,8 +1,4 @@
-"""Works out when each recording is deleted, warns of that, and deletes it.
-
-The period is the number of days for which recordings are kept. Today is the page of each user's
-to-dos, which shows the warning.
-"""
+"""Works out when each recording is deleted, warns of that, and deletes it."""
 
 import shutil
 from collections.abc import Iterator

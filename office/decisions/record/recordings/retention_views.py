@@ -39,7 +39,6 @@ class PeriodForm(Form):
 
 
 def page(request: PageRequest) -> Response:
-    """Show the retention period, and when each meeting's recordings will be deleted."""
     days, form = retention_days(request.db), _form(request, request.db)
     chosen = {row.session: row.keep for row in request.db.execute(select(choices))}
     by_meeting = groupby(_recordings(request, days), attrgetter("session"))
@@ -80,7 +79,6 @@ def save_period(request: PageRequest) -> Response:
 
 
 def choose(request: PageRequest) -> Response:
-    """Make or end an exception for one meeting."""
     session, choice = parse_id(request.form.get("meeting", "")), request.form.get("choice", "")
     if choice not in CHOICES or session not in retention.read_meetings(request.site.auth.settings):
         raise NotFound
@@ -92,7 +90,6 @@ def choose(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if any recordings are about to be deleted."""
     if not may_see(request.site, request.user, PATH):
         return
     folder = request.site.auth.settings.recordings_dir
@@ -111,7 +108,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _form(request: PageRequest, connection: Connection) -> PeriodForm:
-    """Return the period's form, with the posted value or else the stored one."""
     stored = {"days": retention_days(connection)}
     return PeriodForm(request.user.language, request.form or None, stored)
 

@@ -3,9 +3,6 @@
 A speaker has the floor from being called until being thanked. What others say in between, breaks
 and closed periods are left out. A vote begins a little before it is opened and ends a little after
 its result. A speech that the desk took back gets no clip.
-
-The desk is the chair's console. A span is a stretch of time, a voice is an audio source, and a film
-is a recorded video. A `Wanted` is one clip that is to be cut, and the plan lists them all.
 """
 
 from collections.abc import Iterable, Iterator
@@ -58,7 +55,6 @@ class AudioTimeline:
         self._since: int | None = None
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         at, after = step.stamp.at, step.after
         public = sits_in_public(after, self.sitting)
         self._see_sitting(public=public, at=at)
@@ -120,7 +116,6 @@ def voices_of(meeting: Meeting, speech: Speech, room: str) -> tuple[str, ...]:
 
 
 def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
-    """Return the empty record of a speech that has just begun."""
     return Turn(
         speech=speech,
         room=room,
@@ -167,7 +162,6 @@ def public_plan(plan: Plan, public: Meeting) -> Plan:
 
 
 def _speech(meeting: Meeting, turn: Turn) -> Wanted:
-    """Return the clip to cut for a speech."""
     person = told_apart(meeting)[turn.speech.person]
     item = meeting.items.get(turn.item or "")
     return Wanted(

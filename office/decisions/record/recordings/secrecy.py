@@ -1,8 +1,4 @@
-"""Withholds every recorded file in which an item that is now a state secret is heard or seen.
-
-A shelf is the folder of one sitting's recording. A clip is the audio of one speech or vote, cut
-from the sitting's recording. Its plan lists the clips, and a film is a recorded video.
-"""
+"""Withholds every recorded file in which an item that is now a state secret is heard or seen."""
 
 from collections.abc import Iterable, Mapping, Sequence
 

@@ -1,8 +1,4 @@
-"""Reads the folder of a recorded sitting, with the clips that have been cut so far.
-
-A clip is the audio of one speech or vote. The plan lists the clips to cut, and a film is a recorded
-video.
-"""
+"""Reads the folder of a recorded sitting, with the clips that have been cut so far."""
 
 from pathlib import Path
 
@@ -28,8 +24,6 @@ from office.decisions.record.recordings.rules import public_plan
 
 
 class RecordingFolder(Struct, frozen=True):
-    """The folder of one recorded sitting."""
-
     folder: Path
     only: frozenset[str] | None = None  # beside a state secret: what may be shown, without endings
     public: Meeting | None = None  # a plan that an earlier release stored may name closed business

@@ -1,8 +1,4 @@
-"""The page on which any speech and any vote of a sitting can be heard, read and seen again.
-
-A clip is the audio of one speech or vote, cut from the sitting's recording. A `Wanted` is a planned
-clip, a `Made` a finished one, and a film a recorded video. The shelf is the recording's folder.
-"""
+"""The page on which any speech and any vote of a sitting can be heard, read and seen again."""
 
 from datetime import date
 from typing import Any, NamedTuple
@@ -59,8 +55,6 @@ DRAWN: dict[str, Any] = {
 
 
 class ClipRow(NamedTuple):
-    """One clip as the page shows it."""
-
     at: str  # when it began, on the hall's clock
     wanted: Wanted
     made: Made | None
@@ -83,7 +77,6 @@ class PlaybackRow(NamedTuple):
 
 
 def index(request: PageRequest) -> Response:
-    """Show a sitting's speeches and votes, with their recordings and transcripts."""
     session = get_session(request)
     texts = load_overview(request, session)
     chosen = request.path.get("sitting") or _default_sitting(request, session, texts)
@@ -184,7 +177,6 @@ def _sums(wanted: tuple[Wanted, ...]) -> dict[str, str]:
 
 
 def _describe_progress(request: PageRequest, progress: Progress | None) -> str:
-    """Return in words how far the cutting is."""
     if progress is None:
         return text(request.user.language, "office.recordings_waiting")
     key = f"office.recordings_step_{progress.step}"
@@ -249,7 +241,6 @@ def _deleted_on(request: PageRequest, context: SittingContext) -> date | None:
 
 
 def _download_name(plan: Plan, name: str) -> str:
-    """Return the name under which a file is saved."""
     clip, _, kind = name.rpartition(".")
     wanted = next((entry for entry in plan.wanted if entry.id == clip), None)
     return file_name(wanted, plan, kind) if wanted else f"{plan.day} {name}"

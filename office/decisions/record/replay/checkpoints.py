@@ -1,8 +1,4 @@
-"""A journal replayed in memory, so that any moment is a few events away from a checkpoint.
-
-The journal is the session's log of numbered events. A checkpoint is the meeting's state, kept after
-every so many events.
-"""
+"""A journal replayed in memory, so that any moment is a few events away from a checkpoint."""
 
 from collections.abc import Iterable
 
@@ -46,7 +42,6 @@ class ReplayedJournal:
             self.checkpoints, self._stride = self.checkpoints[::2], self._stride * 2
 
     def meeting_at(self, number: int) -> Meeting:
-        """Return the meeting after this event."""
         meeting = self.checkpoints[number // self._stride]
         for event, stamp in self._events[meeting.number : number]:
             meeting = apply_event(meeting, event, stamp)

@@ -42,7 +42,6 @@ class Contents:
         self._lasting: dict[tuple[str, str], tuple[str, int]] = {}
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         entry = _entry(step)
         self.entries.append(entry)
         if entry.item and not WORDY.isdisjoint(step.event.__struct_fields__):

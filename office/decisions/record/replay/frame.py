@@ -2,9 +2,6 @@
 
 This is the only page that may be framed, and only by us. In return the browser lets it reach
 nothing but the presented pages: no socket, no form, no worker, no camera.
-
-A live screen is the hall display, the chair's console or a delegate's tablet, and its bundle is its
-built scripts and styles. The presented pages are those of documents shown in the hall.
 """
 
 from starlette.responses import HTMLResponse, Response

@@ -1,8 +1,4 @@
-"""Rebuilds what one screen was sent at a past moment, as far as the visitor may see it.
-
-The visitor is the user of the replay page. A screen receives the meeting's state as named parts, in
-messages called frames. The desk is the chair's console.
-"""
+"""Rebuilds what one screen was sent at a past moment, as far as the visitor may see it."""
 
 from typing import Any
 

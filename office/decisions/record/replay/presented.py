@@ -29,12 +29,10 @@ def find_readable_version(
 
 
 def picture(request: PageRequest) -> Response:
-    """Send the picture of a presented page."""
     return picture_of(request, _page(request)[1].picture)
 
 
 def words(request: PageRequest) -> Response:
-    """Send the description of a presented page, with its words."""
     return described_page(request, *_page(request))
 
 

@@ -3,9 +3,7 @@
 Stepping from press to press makes a running count reveal each delegate's choice. So the running
 count of a named vote is shown only if the names were published in the end.
 
-A press is a delegate's vote on their tablet. The visitor is the user of the replay page. A screen's
-parts are the named JSON objects that it was sent; "own" is the one about its user. `then` is the
-meeting at the replayed moment, and `end` its state today.
+`then` is the meeting at the replayed moment, and `end` its state today.
 """
 
 from collections.abc import Iterator
@@ -31,7 +29,6 @@ class PrivacyFilter:
         self.omitted: set[str] = set()
 
     def apply(self, parts: Json) -> None:
-        """Remove what the visitor may not see from a screen's parts."""
         for vote in _votes_in(parts):
             self._hide_count(vote)
         own_part = parts["own"]

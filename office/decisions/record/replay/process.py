@@ -1,9 +1,6 @@
 """Replays journals in a child process, which caches the last ones until it idles for a minute.
 
 In the hub, replaying would hold the interpreter's lock against the hall's sockets.
-
-The hub is the server process that runs live meetings. A journal's head is the digest of its last
-event.
 """
 
 from functools import lru_cache
@@ -55,7 +52,6 @@ def times_of_items(
 
 @lru_cache(maxsize=8)  # a player asks for a file in many parts
 def _cached_times(location: JournalLocation, head: str, items: frozenset[str]) -> bytes:
-    """Run `_times` in a child process, and cache its answer."""
     return make_file(_times, location, head, items)
 
 
@@ -91,7 +87,6 @@ def load_replay(location: JournalLocation, head: str) -> ReplayedJournal:
 
 
 def _rows(location: JournalLocation, after: int) -> list[journal.Row]:
-    """Read the journal's events that follow the one numbered `after`."""
     engine = read_only_engine(location.data, location.database)
     try:
         with engine.connect() as connection:

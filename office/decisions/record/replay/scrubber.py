@@ -1,7 +1,6 @@
 """How the page words a moment, and where things stand on its scrubber.
 
-The scrubber is the time bar below the replayed screen, and a block is a sitting, item, speech or
-vote on it. An `hour` is a wall-clock time in microseconds since 1970.
+An `hour` is a wall-clock time in microseconds since 1970.
 """
 
 from urllib.parse import urlencode
@@ -67,7 +66,6 @@ class MomentFormatter:
         return round(max(0.15, self.x(block.until) - self.x(block.since)), 2)
 
     def ticks(self) -> list[int]:
-        """Return the round times that are labelled on the scrubber."""
         since, until = self._shown.since, self._shown.until
         steps = (minutes * 60 * SECOND for minutes in TICK_MINUTES)
         step = next((value for value in steps if until - since <= value * MOST_TICKS), None)

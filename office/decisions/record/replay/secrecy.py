@@ -2,9 +2,6 @@
 
 The journal cannot forget them. So whatever belongs to such an item is dropped from the parts, and
 every text that was ever written under it is struck wherever else it was copied to.
-
-The parts are the named JSON objects that a screen receives. To strike a text is to replace it with
-`STRUCK`.
 """
 
 import re

@@ -1,7 +1,4 @@
-"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it.
-
-An `hour` is a wall-clock time in microseconds since 1970.
-"""
+"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it."""
 
 from contextlib import suppress
 from datetime import date

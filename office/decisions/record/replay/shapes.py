@@ -1,9 +1,6 @@
 """What a page asks about the past, and the answer.
 
 An `hour` is a wall-clock time in microseconds since 1970.
-
-The desk is the chair's console. The scrubber is the time bar below the replayed screen. Frames are
-the messages that a live screen receives.
 """
 
 from enum import StrEnum, auto

@@ -1,8 +1,4 @@
 """The replay page's list of events, the targets of its previous and next buttons, and its scrubber.
-
-The scrubber is the time bar below the replayed screen, and a block is a sitting, item, speech or
-vote on it. The visitor is the user of the page. An `hour` is a wall-clock time in microseconds
-since 1970.
 """
 
 from bisect import bisect_left
@@ -44,7 +40,6 @@ class Timeline:
         return max(self._numbers(RESULTS), default=0)
 
     def lines(self, number: int) -> tuple[EventRow, ...]:
-        """Return the rows of the event list around this event."""
         place = bisect_left(self._rows, number, key=lambda row: row[0].number)
         rows = self._rows[max(0, place - AROUND) : place + AROUND + 1]
         return tuple(
@@ -89,7 +84,6 @@ class Timeline:
         )
 
     def _numbers(self, names: Iterable[str]) -> list[int]:
-        """Return the numbers of the visible events that have one of these names."""
         return [entry.number for entry in self._visible if entry.name in names]
 
     def _about(self, entry: Entry) -> str:

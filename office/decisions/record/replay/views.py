@@ -1,7 +1,7 @@
 """The page on which a past moment is looked at, and the part of it that changes with each step.
 
-The visitor is the user of this page. Only one who is `at_desk` may see the chair's console and the
-tablets; anybody else sees the hall display.
+Only one who is `at_desk` may see the chair's console and the tablets; anybody else sees the hall
+display.
 """
 
 from typing import Any
@@ -81,7 +81,6 @@ def _visitor(request: PageRequest, context: SessionContext) -> Visitor:
 
 
 def _read_query(request: PageRequest, context: SessionContext) -> ReplayQuery:
-    """Return the screen and moment that the address asks for."""
     parameters, meeting = request.query, context.meeting
     secret = select(paper_items.c.item).filter_by(session=context.number)
     items = frozenset(request.db.scalars(secret))
@@ -117,7 +116,6 @@ def _delegates(context: SessionContext) -> list[Person]:
 def _values(
     request: PageRequest, context: SessionContext, query: ReplayQuery, moment: Moment
 ) -> dict[str, Any]:
-    """Return the template values that the page and each of its steps share."""
     presented = moment.picture.presented
     return {
         "held": context,

@@ -1,8 +1,4 @@
-"""Decides which past events one visitor may know of, and under which titles.
-
-A visitor is a user of the replay page; one who is `at_desk` may see what the chair's console saw. A
-closed period (a veil) is a time behind closed doors.
-"""
+"""Decides which past events one visitor may know of, and under which titles."""
 
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.state.meeting import Meeting

@@ -48,7 +48,6 @@ class ResolutionsContext(Struct, frozen=True):
         return bool(self.held.roles & WRITERS)
 
     def requested(self, request: PageRequest) -> VotedResolution:
-        """Return the resolution that the address names."""
         return _find_requested(request, self.resolutions)
 
     def queue_ready(

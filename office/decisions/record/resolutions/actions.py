@@ -1,11 +1,6 @@
 """What the secretary does on a resolution's page.
 
 Each action is one change, and returns the anchor on the page to which the user is sent.
-
-A piece is a paragraph or table of the text. A matter is an amendment or a check that the text must
-reflect, and a point is a matter with its state: the secretary settles it by an edit or a
-confirmation. The series says whether the resolution is normative (lays down general rules) or
-individual.
 """
 
 from datetime import date
@@ -46,7 +41,6 @@ LONGEST_REASON, LONGEST_TEXT, MOST_RELATIONS = 500, 500_000, 300
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the action that the form names."""
     context, name = visit(request), request.form.get("act", "")
     if not context.may_write or name not in _ACTS:
         raise UserError("doors.not_allowed")
@@ -101,7 +95,6 @@ def _add_edit(
 def _edit(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Rewrite or delete one paragraph or table."""
     piece = next(
         (entry for entry in resolution.revised.pieces if entry.key == request.form.get("at")), None
     )
@@ -270,7 +263,6 @@ def _relate(
 def _unrelate(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Delete one of the resolution's relations."""
     query = select(relations.c.id).filter_by(
         resolution=row.id, id=parse_id(request.form.get("relation", ""))
     )

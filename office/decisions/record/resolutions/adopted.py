@@ -1,8 +1,4 @@
-"""The adopted resolutions of a session, for the archive.
-
-An edition is one version of a paper that was submitted for signature. The open part of the record
-leaves out what happened behind closed doors.
-"""
+"""The adopted resolutions of a session, for the archive."""
 
 from msgspec import Struct
 from msgspec.structs import replace

@@ -1,8 +1,6 @@
 """Annexes in files of their own, whose words are added to a resolution's draft.
 
-A version is one upload of a document in the agenda item's dossier. To read an annex is to parse its
-file into pieces (paragraphs and tables), which must wait until the file has been converted to
-pages. `doubt` says why a person should check the result.
+`doubt` says why a person should check the result.
 """
 
 from msgspec import Struct, convert

@@ -1,8 +1,4 @@
-"""The articles of resolutions that a promise can be tied to: submitted, and adopted in the open.
-
-A promise is a commitment that an office-holder made at a session. A resolution is submitted once it
-has been sent for signature.
-"""
+"""The articles of resolutions that a promise can be tied to: submitted, and adopted in the open."""
 
 from collections import defaultdict
 from datetime import date

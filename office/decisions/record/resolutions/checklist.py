@@ -1,8 +1,4 @@
-"""The adopted resolutions on a session's checklist.
-
-A resolution is submitted once it is sent for signature. A resolution's `basis` is a fingerprint of
-the votes that adopt it, and empty if none does.
-"""
+"""The adopted resolutions on a session's checklist."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -21,7 +17,6 @@ from office.sessions.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the checklist's line that says how many adopted resolutions are submitted."""
     t = partial(text, request.user.language)
     query = select(outgoing.c.state).select_from(KEPT)
     query = query.where(resolutions.c.session == context.number, texts.c.basis != "")

@@ -1,8 +1,4 @@
-"""What the secretary must confirm about a resolution's text, details, signer and dates.
-
-A point is one thing to confirm, with the keys of the paragraphs (pieces) that it concerns. A
-normative resolution lays down general rules, and must give `NOTICE` before it takes effect.
-"""
+"""What the secretary must confirm about a resolution's text, details, signer and dates."""
 
 from collections.abc import Container, Iterator, Sequence
 from datetime import date, timedelta
@@ -70,7 +66,6 @@ def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator
 
 
 def gap_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
-    """Yield a point for each paragraph that still has a gap to fill in."""
     for piece in pieces:
         if gaps := gaps_in(piece.text):
             yield _point("gap", "; ".join(gaps), piece.key, piece.key)

@@ -1,9 +1,4 @@
-"""The draft resolutions that a session has voted on, and what their texts must reflect.
-
-A matter is one such thing: an amendment, an issue that was voted on separately, or a check for the
-secretary. An account is a session's verified record, reduced to what its readers may know. A
-dossier is the set of documents for an agenda item.
-"""
+"""The draft resolutions that a session has voted on, and what their texts must reflect."""
 
 import re
 from collections.abc import Iterator

@@ -1,9 +1,7 @@
 """Loads which act changes which. `office.decisions.record.life.force` says what follows from that.
 
-An act is a legal document. A relation is what one legal act does to another, such as amending or
-repealing it. It is either recorded with a session's resolution, or a link: a row of `links` that
-was typed or read from an imported text. A proposed relation awaits a clerk's confirmation. An
-absent act is cited, but is not in the register.
+It is either recorded with a session's resolution, or a link: a row of `links` that was typed or
+read from an imported text.
 """
 
 import re

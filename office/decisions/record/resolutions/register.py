@@ -1,8 +1,7 @@
 """Loads the acts of the register: the sessions' resolutions, and those entered or imported.
 
-An act is a legal document, and its notation is its printed number ("12/NQ-HĐND"). A session's
-resolution is called recorded or kept, and has its id as its key. An entered act was typed or
-imported, and has a key such as `n12`. A reference is a citation of an act.
+A session's resolution is called recorded or kept, and has its id as its key. An entered act was
+typed or imported, and has a key such as `n12`.
 """
 
 from collections import defaultdict
@@ -74,7 +73,6 @@ class IssuedResolution(Struct, frozen=True):
 
     @property
     def name(self) -> Name:
-        """Its number and year."""
         return self.notation, self.day.year
 
 
@@ -136,7 +134,6 @@ def key_conditions(keys: Collection[str]) -> tuple[ColumnElement[bool], ColumnEl
 
 
 def _stage_day(key: ColumnElement[str], stage: Stage) -> ColumnElement[date | None]:
-    """Select the day that was entered for one stage of an act."""
     return select(stages.c.day).filter_by(resolution=key, stage=stage).scalar_subquery()
 
 

@@ -1,11 +1,4 @@
-"""One resolution as it stands: the council's decision, the office's work on it, and its paper.
-
-A piece is one paragraph, table or picture of the text, with a lasting key. A point is an amendment
-or a check that the secretary may have to settle. A supplied draft is one that the office put in
-place of the voted one. A resolution is locked once it is submitted for signature. It is `closed` if
-it rests on a closed sitting, and `withheld` if it was adopted in one. A normative resolution lays
-down general rules; any other is individual.
-"""
+"""One resolution as it stands: the council's decision, the office's work on it, and its paper."""
 
 import re
 from collections.abc import Container, Iterator
@@ -222,7 +215,6 @@ class VotedResolution:
 
     @property
     def by_commune(self) -> bool:
-        """Whether a commune's council adopted it."""
         named = COMMUNE.search(self.account.export.session.council)
         return bool(named) or current_profile().is_commune
 
@@ -314,7 +306,6 @@ class VotedResolution:
 
     @property
     def next_edit(self) -> int:
-        """The number for the next edit."""
         return max((edit.number for edit in self.edits), default=0) + 1
 
     @cached_property

@@ -1,8 +1,4 @@
-"""Erases a resolution whose item or draft turns out to be a state secret. Its number stays.
-
-To forget a resolution is to erase it so. An agenda item is marked when the office declares it a
-state secret. An edition is one version of a paper that was submitted for signature.
-"""
+"""Erases a resolution whose item or draft turns out to be a state secret. Its number stays."""
 
 from collections.abc import Collection
 

@@ -1,8 +1,4 @@
-"""Checks a submitted resolution against the journal just before it is signed or numbered.
-
-The journal is the session's log of events. A point is a check that the secretary must confirm. A
-supplied text is one that the office put in place of the voted draft.
-"""
+"""Checks a submitted resolution against the journal just before it is signed or numbered."""
 
 from collections.abc import Iterator
 from textwrap import shorten

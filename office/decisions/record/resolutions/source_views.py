@@ -1,7 +1,4 @@
-"""Gives a resolution another draft: a version in the dossier, an uploaded file, or typed text.
-
-A dossier is the set of documents for an agenda item. A version is one upload of such a document.
-"""
+"""Gives a resolution another draft: a version in the dossier, an uploaded file, or typed text."""
 
 import io
 
@@ -33,7 +30,6 @@ from office.sessions.documents.tables import VersionDetails, versions
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the drafts in the dossiers, with the forms to upload or type another."""
     context = visit(request)
     resolution = context.requested(request)
     query = select_versions(_offered(request, resolution)).order_by(versions.c.id)

@@ -1,8 +1,7 @@
 """Finds the version of a draft that the delegates had at the vote, and reads its words.
 
-A dossier is the set of documents for an agenda item. A version is one upload of such a document,
-and its rendition is that file converted to pages. The text columns are those of a resolution's row
-in `texts`; `doubts` lists the reasons why a person should check what was read.
+The text columns are those of a resolution's row in `texts`; `doubts` lists the reasons why a person
+should check what was read.
 """
 
 from collections.abc import Iterable
@@ -60,7 +59,6 @@ def at_the_vote(
 
 
 def _withdrawn_by(connection: Connection, version: VersionDetails, moment: int) -> bool:
-    """Return whether a version had been withdrawn by this time."""
     past = history(connection, versions, version.id) if version.state == State.WITHDRAWN else []
     return any(
         revision.at <= moment and (revision.after or {}).get("state") == version.state

@@ -1,7 +1,7 @@
 """Loads and stores resolutions with their texts, and builds their addresses and subjects.
 
 A subject is the key under which the register of outgoing papers keeps a resolution:
-`resolution:SESSION:ITEM`. A draft's details are its title and recipients.
+`resolution:SESSION:ITEM`.
 """
 
 from datetime import date
@@ -96,12 +96,10 @@ def without_article(subject: str) -> str:
 def list_resolutions(
     connection: Connection, condition: ColumnElement[bool]
 ) -> list[ResolutionWithText]:
-    """Return resolutions with their texts and the state of their last paper."""
     return fetch_all(connection, ResolutionWithText, _WITH_TEXT.where(condition))
 
 
 def resolutions_by_item(connection: Connection, session: int) -> dict[str, ResolutionWithText]:
-    """Return a session's resolutions by item."""
     return {row.item: row for row in list_resolutions(connection, resolutions.c.session == session)}
 
 

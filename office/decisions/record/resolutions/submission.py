@@ -1,8 +1,4 @@
-"""Submits resolutions for certification, and files the issued one in its item's dossier.
-
-To submit is to typeset a resolution and send it for signature, which locks its text. A dossier is
-the set of documents for an agenda item. A `withheld` resolution was adopted in a closed sitting.
-"""
+"""Submits resolutions for certification, and files the issued one in its item's dossier."""
 
 from collections.abc import Sequence
 
@@ -135,7 +131,6 @@ def full_title(title: str) -> str:
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
-    """Submit the job's items, and report how many were submitted."""
     session, items = job.args.session, job.args.items
     count = submit_items(
         job, account_of(job, session), items, ActingUser(job.owner or "", job.args.address)

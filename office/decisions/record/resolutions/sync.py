@@ -1,11 +1,6 @@
 """Keeps the stored resolutions in step with the journal.
 
 It reads each adopted draft once, and returns a paper whose vote is no longer valid.
-
-The journal is the session's log of events. An account is a session's verified record, reduced to
-what its readers may know. The open part of the record leaves out what happened behind closed doors;
-the whole part includes it. A resolution's `basis` is a fingerprint of the votes that adopt it, and
-empty if none does. `submitted_on` is the basis that it had when it was sent for signature.
 """
 
 from datetime import timedelta

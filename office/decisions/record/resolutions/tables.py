@@ -1,8 +1,4 @@
-"""The tables of resolutions. Decisions are logged; texts are not, so that they can be erased.
-
-A resolution's draft is read from a version (an uploaded file) of a document. A relation says that
-it amends, replaces or annuls another. A normative resolution lays down general rules.
-"""
+"""The tables of resolutions. Decisions are logged; texts are not, so that they can be erased."""
 
 from datetime import date
 

@@ -1,8 +1,4 @@
-"""The to-dos for resolutions on Today. Signing and numbering have their own.
-
-Today is each user's page of to-dos. A resolution has fallen if the votes that adopted it have
-changed since it was submitted for signature.
-"""
+"""The to-dos for resolutions on Today. Signing and numbering have their own."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -1,8 +1,4 @@
-"""The pages of resolutions: the list, one beside its amendments, its changes and its files.
-
-A resolution has fallen if it was submitted for signature, but no valid vote adopts it any more. It
-is `closed` if it rests on a closed sitting.
-"""
+"""The pages of resolutions: the list, one beside its amendments, its changes and its files."""
 
 from functools import partial
 
@@ -54,7 +50,6 @@ LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which
 
 
 def show_list(request: PageRequest) -> Response:
-    """Show a session's resolutions."""
     context = visit(request)
     jobs = recent_jobs(request.db, request, [SUBMIT], session=context.held.number)
     values = {"found": context, "jobs": jobs, "here_path": list_path(context.held.number)}
@@ -62,7 +57,6 @@ def show_list(request: PageRequest) -> Response:
 
 
 def submit_ready(request: PageRequest) -> Response:
-    """Queue the submission of the ticked resolutions."""
     context = visit(request)
     with write(request.site.office) as connection:
         context.queue_ready(connection, request, request.form_lists.get("item", ()))
@@ -85,7 +79,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show one resolution beside its amendments and details."""
     context = visit(request)
     if any(row.item == request.path["item"] for row in context.fallen):
         return request.redirect(list_path(context.held.number))
@@ -173,7 +166,6 @@ def _marked(was: str, now: str) -> tuple[list[tuple[str, bool]], list[tuple[str,
 
 
 def preview(request: PageRequest) -> Response:
-    """Send the uncertified paper as PDF or DOCX."""
     resolution, kind = (
         _require_text(visit(request).requested(request)),
         request.query.get("as", "pdf"),

@@ -1,8 +1,4 @@
-"""The draft that was voted on, kept for comparison when the office supplies another.
-
-A version is one uploaded file of the draft. To read it is to parse it into pieces (paragraphs and
-tables), which a job does once the file has been converted to pages.
-"""
+"""The draft that was voted on, kept for comparison when the office supplies another."""
 
 from msgspec import Struct, convert, field
 from sqlalchemy import Connection, Engine

@@ -25,8 +25,6 @@ _VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
 
 
 class _ResolutionTarget(WordTarget):
-    """A resolution, as the target of a DOCX that comes back from Word."""
-
     needs_reason = True
     least_shared = 0.35
 
@@ -85,7 +83,6 @@ class _ResolutionTarget(WordTarget):
 
 
 def upload(request: PageRequest) -> Response:
-    """Take the changes of an uploaded DOCX into the resolution."""
     target = _ResolutionTarget(request)
     try:
         return take_upload(request, target, f"{target.path}/difference")

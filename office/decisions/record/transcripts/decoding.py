@@ -1,7 +1,6 @@
 """Turns utterances into timed words with Whisper. Only child processes import this.
 
 A span is one utterance, as a range of samples. A window is several spans that are decoded together.
-Hints are names and terms that the speech may contain.
 """
 
 import math
@@ -34,8 +33,6 @@ OPENING = "Sau đây là nội dung."
 
 
 class Decoder:
-    """Transcribes sound with a loaded Whisper model."""
-
     def __init__(self, whisper: Any, *, timestamps: bool) -> None:
         self._whisper = whisper
         self._timestamps = timestamps

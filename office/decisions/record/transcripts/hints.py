@@ -1,7 +1,4 @@
-"""What the council knows that helps to recognise a speech: names, places, the topic and terms.
-
-A hint is one such phrase, which is given to the speech model as its prompt.
-"""
+"""What the council knows that helps to recognise a speech: names, places, the topic and terms."""
 
 from collections.abc import Iterable
 from typing import TYPE_CHECKING

@@ -1,8 +1,6 @@
 """The periodic job that finds new clips of speeches and transcribes them.
 
-A clip is the audio file of one speech. Hints are names and terms that it may contain. A speech is
-withheld, and never transcribed, if it was made in private or on a secret item. A slot is a worker's
-capacity to run one job.
+A speech is withheld, and never transcribed, if it was made in private or on a secret item.
 """
 
 import logging
@@ -44,8 +42,6 @@ log = logging.getLogger(__name__)
 
 
 class Clip(NamedTuple):
-    """The audio file of one speech, with the hints for recognising it."""
-
     session: int
     speech: str
     file: Path

@@ -1,7 +1,6 @@
 """What a secretary does to a transcript: type, correct or confirm it, or have it made again.
 
-A passage is a few consecutive sentences of a transcript. To confirm a transcript is to vouch that
-it was checked. A clip is the speech's audio.
+To confirm a transcript is to vouch that it was checked.
 """
 
 from collections.abc import Mapping

@@ -1,8 +1,4 @@
-"""Finds the audio and video of one speech, for the player beside its transcript.
-
-A clip is the speech's audio file, a film is a recorded video, and the shelf is the folder of the
-sitting's recording.
-"""
+"""Finds the audio and video of one speech, for the player beside its transcript."""
 
 from typing import NamedTuple
 

@@ -1,7 +1,6 @@
 """What was said in a session, for its minutes and its archive. Only open speeches have a text.
 
-A speech is open if it was not made behind closed doors or on a secret item. A passage is a few
-consecutive sentences of a transcript.
+A speech is open if it was not made behind closed doors or on a secret item.
 """
 
 from pathlib import Path

@@ -1,8 +1,6 @@
 """The child process that transcribes clips.
 
 It reads a file's name and hints on each line, and writes the words in pieces, then `null`.
-
-A clip is the audio file of one speech, and hints are names and terms that it may contain.
 """
 
 import sys

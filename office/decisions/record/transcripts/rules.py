@@ -1,7 +1,6 @@
 """Words in passages, and how a correction keeps their times.
 
-A passage is a few consecutive sentences of a transcript. A word is `unsure` if the speech model
-doubted it, and `by_hand` if a person typed it.
+A word is `unsure` if the speech model doubted it, and `by_hand` if a person typed it.
 """
 
 import unicodedata

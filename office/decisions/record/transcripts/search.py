@@ -1,8 +1,4 @@
-"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today.
-
-A passage is a few consecutive sentences of a transcript. A transcript is confirmed once a person
-has checked it. Today is each user's page of to-dos.
-"""
+"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -83,7 +79,6 @@ def _hit(language: str, passage: _FoundPassage) -> Hit:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if the last session has transcripts that nobody has confirmed."""
     session = request.site.sessions.schedule().last_held()
     if session is None or not request.user.roles_in(session) & RECORD_KEEPERS:
         return

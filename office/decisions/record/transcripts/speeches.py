@@ -11,8 +11,6 @@ from office.decisions.record.drafting.lines import Wording
 
 
 class Speech(Struct, frozen=True, kw_only=True):
-    """A finished speech that may have a transcript."""
-
     session: int
     id: str
     sitting: str
@@ -64,7 +62,6 @@ def _speech(account: Account, record: SpeechRecord) -> Speech:
 
 
 def _with_parents(account: Account, item: str | None) -> tuple[str, ...]:
-    """Return an item's id, followed by those of the items above it."""
     if not item:
         return ()
     known = account.items.get(item)

@@ -1,7 +1,6 @@
 """Reads and writes the transcript of one speech. A writer must hold the office's write lock.
 
-A passage is a few consecutive sentences of a transcript. A transcript's revision counts its
-changes.
+A transcript's revision counts its changes.
 """
 
 from collections.abc import Iterable, Iterator
@@ -105,7 +104,6 @@ def touch(connection: Connection, id: int, **values: object) -> None:
 
 
 def remove(connection: Connection, id: int) -> None:
-    """Delete a transcript with its passages, search terms and replacements."""
     for passage in connection.scalars(select(passages.c.id).filter_by(transcript=id)).all():
         rewrite(connection, passage, [])
     connection.execute(replacements.delete().filter_by(transcript=id))

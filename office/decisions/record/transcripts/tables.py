@@ -1,7 +1,4 @@
-"""The words of speeches. No table is logged, so that a state secret can be erased.
-
-A passage is a few consecutive sentences of a transcript.
-"""
+"""The words of speeches. No table is logged, so that a state secret can be erased."""
 
 from datetime import date
 from enum import StrEnum, auto

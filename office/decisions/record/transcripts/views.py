@@ -1,9 +1,4 @@
-"""The speeches of a session with their texts, and one text beside its clip.
-
-A clip is a speech's audio file. A passage is a few consecutive sentences of a transcript. A
-transcript is confirmed once a person has checked it, and withheld if its speech may not be
-transcribed.
-"""
+"""The speeches of a session with their texts, and one text beside its clip."""
 
 from typing import NamedTuple
 from urllib.parse import urlencode
@@ -38,8 +33,6 @@ from office.sessions.session.access import SessionContext, get_session
 
 
 class ListedTranscript(Transcript, frozen=True):
-    """A transcript, and whether it has any passage."""
-
     has_text: bool
 
 
@@ -56,7 +49,6 @@ class TranscriptOverview(NamedTuple):
 
 
 def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOverview:
-    """Load a session's speeches with the state of their transcripts."""
     speeches, titles, error = [], {}, None
     try:
         account = account_for(request, context.number)
@@ -106,7 +98,6 @@ def save(request: PageRequest) -> Response:
 
 
 def sound(request: PageRequest) -> Response:
-    """Send the synthetic voice of one of the demonstration's speeches."""
     _, _, speech = _get_speech(request)
     if (found := demo_sound(request, speech)) is None:
         raise UserError("transcripts.no_clip")
@@ -129,7 +120,6 @@ def _speech_page(
     speech: Speech,
     error: UserError | None = None,
 ) -> Response:
-    """Render a transcript beside its clip."""
     transcript = storage.find_transcript(request.db, context.number, speech.id)
     text, rows = (
         storage.passages_of(request.db, transcript),
@@ -183,7 +173,6 @@ def render_page(
     status: int = 200,
     **values: object,
 ) -> Response:
-    """Render a template with the values that all pages of transcripts share."""
     return render(
         request,
         template,

@@ -1,9 +1,4 @@
-"""Applies amendments to a draft. Places are those of the draft as the delegates read it.
-
-An order is a parsed amendment, such as "replace these words in Article 2". A unit is an article,
-clause or point, and a place is its address. A piece is one paragraph, table or picture of the text,
-with a lasting key.
-"""
+"""Applies amendments to a draft. Places are those of the draft as the delegates read it."""
 
 import re
 from collections.abc import Sequence

@@ -1,7 +1,6 @@
 """Finds where a resolution says that it, or a part of it, takes effect.
 
-A piece is one paragraph, table or picture of the text, with a lasting key. `adopted` is the day of
-the vote, from which a phrase such as "after ten days" is counted.
+`adopted` is the day of the vote, from which a phrase such as "after ten days" is counted.
 """
 
 import re

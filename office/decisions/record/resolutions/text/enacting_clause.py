@@ -1,8 +1,4 @@
-"""The enacting clause and the day of effect: what a draft leaves blank until the vote.
-
-The enacting clause is the closing sentence that says which council adopted the resolution, and
-when. A piece is one paragraph, table or picture of the text, with a lasting key.
-"""
+"""The enacting clause and the day of effect: what a draft leaves blank until the vote."""
 
 import re
 from collections.abc import Sequence

@@ -1,8 +1,4 @@
-"""Finds a draft's own words between its letterhead and its signature, and its annexes.
-
-A piece is one paragraph, table or picture of the text, with a lasting key. The legal bases are the
-opening paragraphs ("Căn cứ …") that cite a resolution's grounds.
-"""
+"""Finds a draft's own words between its letterhead and its signature, and its annexes."""
 
 import re
 from collections.abc import Iterator, Sequence

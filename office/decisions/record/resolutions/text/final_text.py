@@ -1,8 +1,4 @@
-"""The adopted text: the draft, then the council's amendments, then the secretary's edits.
-
-A piece is one paragraph, table or picture of the text, with a lasting key. An issue is a question
-about the draft that the council voted on separately.
-"""
+"""The adopted text: the draft, then the council's amendments, then the secretary's edits."""
 
 from collections.abc import Iterable, Sequence
 

@@ -1,8 +1,4 @@
-"""Parses an amendment's words into an order. They must fit a known wording from end to end.
-
-An order says what to change and where. A unit is an article (điều), clause (khoản) or point (điểm),
-and a place is its address.
-"""
+"""Parses an amendment's words into an order. They must fit a known wording from end to end."""
 
 import re
 from enum import Enum, auto
@@ -24,8 +20,6 @@ _NAMES = ("điều", "khoản", "điểm")
 
 
 class Verb(Enum):
-    """What an amendment does."""
-
     REPLACE = auto()  # words by other words, or by none
     INSERT = auto()  # words beside other words
     REMOVE = auto()

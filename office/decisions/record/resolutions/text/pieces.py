@@ -1,7 +1,6 @@
 """A text as a list of keyed pieces, and the numbering of its articles, clauses and points.
 
-A unit is an article (level 1), a clause (2) or a point (3), and a place is its address. A mark is
-the number that it begins with.
+A mark is the number that it begins with.
 """
 
 import re

@@ -1,7 +1,6 @@
 """Turns a body that was finished in Word into the edits that the page's editor would make.
 
-A piece is one paragraph, table or picture of the text, with a lasting key. Printing adds pieces,
-such as the sentence on adoption, which cannot be edited.
+Printing adds pieces, such as the sentence on adoption, which cannot be edited.
 """
 
 import re

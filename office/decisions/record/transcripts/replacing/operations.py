@@ -1,8 +1,4 @@
-"""Replaces a phrase at chosen places, and undoes that. The caller holds the write lock.
-
-A place is one occurrence of the phrase in a transcript. A confirmed transcript is one that a person
-has checked.
-"""
+"""Replaces a phrase at chosen places, and undoes that. The caller holds the write lock."""
 
 from collections.abc import Collection
 from typing import NamedTuple

@@ -1,8 +1,4 @@
-"""The places in a session that a correction would change, and the replacements made so far.
-
-A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase. A
-batch is all that one submitted form replaced.
-"""
+"""The places in a session that a correction would change, and the replacements made so far."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -58,7 +54,6 @@ class SessionText:
         self._confirmed = {id for id, text in texts.items() if text.confirmed}
 
     def count(self, correction: Correction) -> int:
-        """Return how many places a correction would change."""
         return sum(1 for words in self._words.values() for _ in find_matches(words, correction))
 
     def needs_accents(self, correction: Correction) -> bool:

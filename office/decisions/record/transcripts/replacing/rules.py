@@ -1,8 +1,4 @@
-"""Finds a phrase in a speech and fits its replacement to the capitals and punctuation there.
-
-A correction is the wrong phrase with its replacement. A passage is a few consecutive sentences of a
-transcript.
-"""
+"""Finds a phrase in a speech and fits its replacement to the capitals and punctuation there."""
 
 import unicodedata
 from collections.abc import Iterator, Sequence
@@ -89,12 +85,10 @@ def _unaccented(word: str) -> str:
 
 
 def _edges(text: str) -> tuple[str, str]:
-    """Return the punctuation before and after a text."""
     return text.removesuffix(text.lstrip(PUNCTUATION)), text.removeprefix(text.rstrip(PUNCTUATION))
 
 
 def _inner(words: Sequence[str]) -> list[str]:
-    """Return the punctuation between words."""
     return [edge for word in words for edge in _edges(word)][1:-1]
 
 
@@ -136,7 +130,6 @@ def _fit_case(found: str, old: str, new: str) -> str:
 
 
 def _copy_case(source: str, word: str) -> str:
-    """Return a word capitalised as `source` is."""
     if source.isupper() and len(source) > 1:
         return word.upper()
     return word.capitalize() if source[0].isupper() else word

@@ -1,8 +1,4 @@
-"""The page that previews a correction in the whole session, applies it and undoes it.
-
-A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase in
-a transcript. A batch is all that one submitted form replaced.
-"""
+"""The page that previews a correction in the whole session, applies it and undoes it."""
 
 from urllib.parse import urlencode
 
@@ -35,7 +31,6 @@ MAX_PLACES = 500  # in one preview
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the places that a correction would change, and the user's recent replacements."""
     context, fields = get_session(request), request.form or request.query
     speeches = speeches_of(account_for(request, context.number))
     old, new, correction = fields.get("old", ""), fields.get("new", ""), None
