@@ -22,7 +22,7 @@ from office.decisions.library.reading.acts import ParsedAct, read_act
 from office.decisions.library.review import PROPOSED, remove_act
 from office.decisions.library.tables import SEPARATE, SET_ASIDE, WAITING, other_texts
 from office.decisions.library.texts import load_paragraphs
-from office.decisions.record.life.operations import mark
+from office.decisions.record.life.operations import set_stage_day
 from office.decisions.record.life.rules import Stage, entered_key
 from office.decisions.record.life.tables import entered, link_passages, links, stages
 from office.decisions.record.resolutions.effect import Effects
@@ -105,7 +105,7 @@ def prepare_choice(
 
 def keep_current(tx: Change, other: OtherText) -> None:
     """Set the other text aside. If it had become an act of its own, that act is removed."""
-    _update(tx, other, state=SET_ASIDE, separate="")
+    _set_state(tx, other, SET_ASIDE, separate="")
     if not other.separate:
         return
     id = entered_id(other.separate)
@@ -122,7 +122,7 @@ def keep_both(tx: Change, other: OtherText, parsed: ParsedAct) -> None:
         if not (relation.recorded or relation.proposed or relation.target):
             tx.update(links, relation.id, target=other.act)
     source = TextSource(other.file_name, other.file, other.text_digest)
-    _update(tx, other, state=SEPARATE, separate=other.separate or insert_act(tx, parsed, source))
+    _set_state(tx, other, SEPARATE, separate=other.separate or insert_act(tx, parsed, source))
 
 
 def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAct) -> None:
@@ -136,12 +136,13 @@ def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAc
     row = tx.connection.execute(select(entered).filter_by(id=id)).one()
     former = {name: row._mapping[name] for name in (*TextSource._fields, "doubts")}
     paragraphs, facts = load_paragraphs(tx.connection, key), _load_facts(tx.connection, key)
-    _update(tx, other, **former, paragraphs=paragraphs, facts=to_builtins(facts))
+    update = other_texts.update().filter_by(id=other.id)
+    tx.connection.execute(update.values(**former, paragraphs=paragraphs, facts=to_builtins(facts)))
 
     taken = other.facts or _revised(facts, current, parsed)
     columns = asdict(taken)
-    _set_stage(tx, key, Stage.IN_FORCE, columns.pop("effective"))
-    _set_stage(tx, key, Stage.EXPIRED, columns.pop("ends"))
+    set_stage_day(tx, key, Stage.IN_FORCE, columns.pop("effective"))
+    set_stage_day(tx, key, Stage.EXPIRED, columns.pop("ends"))
     tx.update(entered, id, **columns, **{name: getattr(other, name) for name in former})
     proposals = select(links.c.id).where(PROPOSED).filter_by(resolution=key)
     for link in tx.connection.scalars(proposals).all():
@@ -151,8 +152,9 @@ def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAc
     tx.touch(other_texts, other.id)  # the portal follows
 
 
-def _update(tx: Change, other: OtherText, **values: Any) -> None:
-    tx.connection.execute(other_texts.update().filter_by(id=other.id).values(values))
+def _set_state(tx: Change, other: OtherText, state: str, *, separate: str) -> None:
+    update = other_texts.update().filter_by(id=other.id)
+    tx.connection.execute(update.values(state=state, separate=separate))
 
 
 def _load_facts(connection: Connection, key: str) -> RegisterFacts:
@@ -183,12 +185,3 @@ def _revised(facts: RegisterFacts, old: ParsedAct, new: ParsedAct) -> RegisterFa
     if "no_title" in new.doubts:
         changed.pop("title", None)
     return replace(facts, **changed)
-
-
-def _set_stage(tx: Change, key: str, stage: Stage, day: date | None) -> None:
-    """Set the day of an act's stage, or delete the stage if there is no day."""
-    row = tx.connection.execute(select(stages).filter_by(resolution=key, stage=stage)).first()
-    if day:
-        mark(tx, key, stage, day, row.paper if row else "")
-    elif row:
-        tx.delete(stages, row.id)

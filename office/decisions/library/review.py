@@ -1,9 +1,11 @@
 """What a person decides about imported acts and their proposed relations."""
 
 from collections.abc import Collection
+from datetime import date
 from textwrap import shorten
-from typing import Any
+from typing import Unpack
 
+from msgspec import UNSET, UnsetType
 from sqlalchemy import Connection, Text, cast, select
 
 from hub.errors import UserError
@@ -12,7 +14,7 @@ from office.decisions.library.tables import WAITING, other_texts
 from office.decisions.record.life import operations
 from office.decisions.record.life.queries import life_of
 from office.decisions.record.life.rules import AFTER_CHECK, LinkState, Stage, entered_key
-from office.decisions.record.life.tables import entered, link_passages, links, own_readings, stages
+from office.decisions.record.life.tables import entered, link_passages, links, own_readings
 from office.decisions.record.resolutions.effect import Effects, IssuedResolution, Relation
 from office.decisions.record.resolutions.register import (
     DOUBTED,
@@ -43,23 +45,20 @@ TO_DECIDE = PROPOSED & (
 )
 
 
-def correct_act(tx: Change, id: int, **facts: Any) -> None:
-    """Save a clerk's corrections of an entered act.
-
-    `facts` are columns of `entered`, and `effective`. An empty `issuer` is an unknown one.
-    """
-    key = entered_key(id)
+def correct_act(
+    tx: Change,
+    id: int,
+    *,
+    effective: date | UnsetType | None = UNSET,
+    **facts: Unpack[operations.ActColumns],
+) -> None:
+    """Save a clerk's corrections of an entered act. An empty `issuer` is an unknown one."""
     if "issuer" in facts:
         facts["issuer"] = operations.stored_issuer(tx.connection, facts["issuer"])
-    if "effective" in facts:
-        query = select(stages).filter_by(resolution=key, stage=Stage.IN_FORCE)
-        stage = tx.connection.execute(query).first()
-        if day := facts.pop("effective"):
-            operations.mark(tx, key, Stage.IN_FORCE, day, stage.paper if stage else "")
-        elif stage:
-            tx.delete(stages, stage.id)
+    if effective is not UNSET:
+        operations.set_stage_day(tx, entered_key(id), Stage.IN_FORCE, effective)
     if facts:
-        operations.update_act(tx, id, facts)
+        operations.update_act(tx, id, **facts)
 
 
 def confirm_acts(tx: Change, ids: Collection[int]) -> int:

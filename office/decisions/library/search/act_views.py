@@ -3,7 +3,7 @@
 from functools import partial
 
 from msgspec import to_builtins
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
@@ -47,17 +47,15 @@ def screen_language(request: PageRequest) -> str:
     return language if language in LANGUAGES else request.user.language
 
 
-def _may_read(connection: Connection, request: PageRequest, key: str) -> bool:
+def _may_read(request: PageRequest, key: str) -> bool:
     query = select(passages.c.act).where(passages.c.act == key, findable_passages(request))
-    return connection.scalar(query.limit(1)) is not None
+    return request.db.scalar(query.limit(1)) is not None
 
 
 def _get_act(request: PageRequest) -> Act:
     """Return the act in the path, or raise NotFound if the user may not read it."""
     key = request.path["key"].replace("\0", "")
-    acts = (
-        load_acts(request.db, [key], request.today) if _may_read(request.db, request, key) else {}
-    )
+    acts = load_acts(request.db, [key], request.today) if _may_read(request, key) else {}
     return or_404(acts.get(key))
 
 

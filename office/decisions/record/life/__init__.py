@@ -1,2 +1,1 @@
-"""The stages and relations of resolutions. Their pages are in `office.oversight.supervision.life`.
-"""
+"""The stages and relations of resolutions. Their pages are in `office.oversight.supervision.life`."""

@@ -1,11 +1,7 @@
-"""Enters resolutions, their stages and their relations.
+"""Enters resolutions, their stages and their relations."""
 
-`typed` holds a form's values.
-"""
-
-from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from typing import NotRequired, TypedDict, Unpack
 
 from sqlalchemy import Connection, select
 
@@ -14,7 +10,7 @@ from office.decisions.record.life.matching import Reference, across_merger, best
 from office.decisions.record.life.names import issuer_key
 from office.decisions.record.life.queries import Life
 from office.decisions.record.life.renumbering import former_names
-from office.decisions.record.life.rules import LinkState, entered_key
+from office.decisions.record.life.rules import LinkState, Stage, entered_key
 from office.decisions.record.life.tables import drafts, entered, link_passages, links, stages
 from office.decisions.record.resolutions.effect import Effects, IssuedResolution
 from office.decisions.record.resolutions.register import UNDATED, ActIndex
@@ -27,6 +23,34 @@ from office.papers.outgoing.series import RESOLUTION, check_typed_number
 MOST_LINKS = 200
 
 
+class ActColumns(TypedDict, total=False):
+    """Columns of `entered`. One that is left out stays as it is."""
+
+    title: str
+    notation: str
+    day: date | None
+    kind: str
+    issuer: str | None
+    period_end: date | None
+
+
+class LinkColumns(TypedDict):
+    """The columns of `links` that a clerk types. One that is left out stays as it is."""
+
+    kind: str
+    notation: str
+    year: int
+    issuer: str
+    part: str
+    day: date | None
+    until: date | None
+    area: NotRequired[str]
+    places: NotRequired[str]
+    origins: NotRequired[str]
+    redates: NotRequired[str]
+    new_day: NotRequired[date | None]
+
+
 def stored_issuer(connection: Connection, name: str | None) -> str | None:
     """Return an issuer as the register stores it: empty for this council, None if unknown."""
     if not name:
@@ -34,16 +58,17 @@ def stored_issuer(connection: Connection, name: str | None) -> str | None:
     return "" if issuer_key(name) == issuer_key(read_profile(connection).name or COUNCIL) else name
 
 
-def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, Any]) -> str:
+def keep(tx: Change, effects: Effects, life: Life | None, **typed: Unpack[ActColumns]) -> str:
     """Save a typed act or proposal, and return its key. `life` is None for a new one.
 
     A proposal that gets the number of a session's resolution is merged into that resolution. Raise
     UserError for any other number that is taken or annulled.
     """
-    typed = {"issuer": life.issued.issuer if life and life.issued else "", **typed}
+    issuer = typed.setdefault("issuer", life.issued.issuer if life and life.issued else "")
     has_text = bool(life and life.issued and life.issued.file_name)
-    numbered = typed["notation"] and typed["day"]
-    same = _same_number(tx.connection, effects, life, typed) if numbered else None
+    notation = typed["notation"]
+    day = typed["day"] if notation else None
+    same = _same_number(tx.connection, effects, life, notation, day, issuer) if day else None
     if same and same.state == State.ANNULLED:
         raise UserError("outgoing.number_annulled", number=same.notation)
     if same and life and same.kept and not has_text:
@@ -51,15 +76,15 @@ def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, An
         return same.key
     if same and not (life and life.key == same.key):
         raise UserError("life.known_already", number=same.notation)
-    if numbered and typed["issuer"] == "" and not (same or has_text):
-        check_typed_number(tx.connection, RESOLUTION, typed["notation"], typed["day"])
+    if day and issuer == "" and not (same or has_text):
+        check_typed_number(tx.connection, RESOLUTION, notation, day)
     if life is None:
         return entered_key(int(tx.insert(entered, **typed)))
-    update_act(tx, life.id, typed)
+    update_act(tx, life.id, **typed)
     return life.key
 
 
-def update_act(tx: Change, id: int, facts: Mapping[str, Any]) -> None:
+def update_act(tx: Change, id: int, **facts: Unpack[ActColumns]) -> None:
     """Update an entered act's columns.
 
     If its number changes, relations that were read from a text and cite the old number stop
@@ -78,21 +103,26 @@ def update_act(tx: Change, id: int, facts: Mapping[str, Any]) -> None:
 
 
 def _same_number(
-    connection: Connection, effects: Effects, life: Life | None, typed: Mapping[str, Any]
+    connection: Connection,
+    effects: Effects,
+    life: Life | None,
+    notation: str,
+    day: date,
+    issuer: str | None,
 ) -> IssuedResolution | None:
     """Return the same issuer's act that has the typed number, or None.
 
     If several have it, prefer the act that is being edited.
     """
-    if typed["issuer"] is None:
+    if issuer is None:
         return None
-    reference = Reference(typed["notation"], typed["day"].year)
-    issuer = issuer_key(typed["issuer"] or effects.council or COUNCIL)
+    reference = Reference(notation, day.year)
+    wanted = issuer_key(issuer or effects.council or COUNCIL)
     found = {
         act.key: act
         for act in ActIndex.load(connection, [reference]).candidates(reference)
-        if issuer_key(effects.issuer_of(act)) == issuer
-        and not (act.file_name and across_merger(typed["day"], act.day))
+        if issuer_key(effects.issuer_of(act)) == wanted
+        and not (act.file_name and across_merger(day, act.day))
     }
     return found.get(life.key if life else "") or next(reversed(found.values()), None)
 
@@ -134,20 +164,30 @@ def mark(tx: Change, key: str, stage: str, day: date, paper: str) -> None:
         tx.insert(stages, **identity, day=day, paper=paper)
 
 
+def set_stage_day(tx: Change, key: str, stage: Stage, day: date | None) -> None:
+    """Set the day of an act's stage, or delete the stage if there is no day."""
+    row = tx.connection.execute(select(stages).filter_by(resolution=key, stage=stage)).first()
+    if day:
+        mark(tx, key, stage, day, row.paper if row else "")
+    elif row:
+        tx.delete(stages, row.id)
+
+
 def relate(
-    tx: Change, effects: Effects, life: Life, typed: Mapping[str, Any], link: int = 0
+    tx: Change, effects: Effects, life: Life, link: int = 0, **typed: Unpack[LinkColumns]
 ) -> None:
-    """Add a confirmed relation from columns of `links`, or correct and confirm the row `link`."""
+    """Add a confirmed relation, or correct and confirm the row `link`."""
     made = effects.made_by(life.key, proposed=True)
     edited = next((found for found in made if not found.recorded and found.id == link), None)
     others = [found for found in made if found is not edited and not found.proposed]
     to = Reference(typed["notation"], typed["year"], typed["issuer"])
     name = to.notation, to.year
+    values: dict[str, object] = {**typed}
     if edited and (edited.name, edited.cited.issuer) == (name, to.issuer):
         other = edited.to
     else:
         other = _checked_target(tx.connection, effects, life, to)
-        typed = {**typed, "issued_on": None, "title": ""}
+        values |= {"issued_on": None, "title": ""}
     # Refuse a duplicate: the same kind of relation to the same act, part, end and area.
     if any(
         (found.kind, found.name, found.part, found.until, found.area)
@@ -161,16 +201,23 @@ def relate(
     # The council's own numbers are unique, and a change of them is followed up on Today.
     target = other.key if other and (other.issuer != "" or other.file_name) else ""
     if edited:
-        tx.update(links, link, **typed, target=target, state=LinkState.CONFIRMED)
+        tx.update(links, link, **values, target=target, state=LinkState.CONFIRMED)
     elif len(others) >= MOST_LINKS:
         raise UserError("resolutions.too_many", most=MOST_LINKS)
     else:
-        tx.insert(links, resolution=life.key, **typed, target=target)
+        tx.insert(links, resolution=life.key, **values, target=target)
 
 
-def date_part(tx: Change, life: Life, typed: Mapping[str, Any], link: int = 0) -> None:
+def date_part(tx: Change, life: Life, link: int = 0, **typed: Unpack[LinkColumns]) -> None:
     """Give a part of an act its own first or last day, or correct the row `link` to that."""
-    values = {**typed, "notation": "", "year": 0, "issuer": "", "title": "", "target": ""}
+    values: dict[str, object] = {
+        **typed,
+        "notation": "",
+        "year": 0,
+        "issuer": "",
+        "title": "",
+        "target": "",
+    }
     values |= {"issued_on": None, "state": LinkState.CONFIRMED}
     confirmed = select(links.c.id).filter_by(resolution=life.key, state=LinkState.CONFIRMED)
     same = confirmed.filter_by(kind=typed["kind"], part=typed["part"]).where(links.c.id != link)

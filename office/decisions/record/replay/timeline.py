@@ -1,5 +1,4 @@
-"""The replay page's list of events, the targets of its previous and next buttons, and its scrubber.
-"""
+"""The replay page's list of events, the targets of its previous and next buttons, and its scrubber."""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator

@@ -1,8 +1,4 @@
-"""Finds the version of a draft that the delegates had at the vote, and reads its words.
-
-The text columns are those of a resolution's row in `texts`; `doubts` lists the reasons why a person
-should check what was read.
-"""
+"""Finds the version of a draft that the delegates had at the vote, and reads its words."""
 
 from collections.abc import Iterable
 
@@ -11,12 +7,11 @@ from sqlalchemy import ColumnElement, Connection, Engine, exists, select
 from hub.errors import UserError
 from hub.settings import Settings
 from office.decisions.record.resolutions.decided import DraftDecision
-from office.decisions.record.resolutions.store import detail_columns
+from office.decisions.record.resolutions.store import DraftColumns, detail_columns
 from office.decisions.record.resolutions.text.details import details_in
 from office.decisions.record.resolutions.text.extraction import extract_draft, read_pages
 from office.kit.changes import history
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.database.rows import Values
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.sessions.documents.access import NOT_SECRET, select_versions
 from office.sessions.documents.pipeline.tables import unfinished
@@ -81,7 +76,7 @@ def is_in_work(connection: Connection, rendition: int) -> bool:
     )
 
 
-def read_if_ready(office: Engine, settings: Settings, id: int | None) -> Values | None:
+def read_if_ready(office: Engine, settings: Settings, id: int | None) -> DraftColumns | None:
     """Return the text columns for a version, or None while its pages are being made."""
     with office.connect() as connection:
         version = version_of(connection, id)
@@ -91,7 +86,7 @@ def read_if_ready(office: Engine, settings: Settings, id: int | None) -> Values 
     return read(office, settings, version) if version else {"doubts": []}
 
 
-def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
+def read(office: Engine, settings: Settings, version: VersionDetails) -> DraftColumns:
     """Return the text columns that a version fills. It may take seconds, so only jobs call it."""
     blocks, whole, how = blocks_of(office, settings, version)
     if not blocks:
@@ -105,8 +100,8 @@ def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
         "layout": how and tables,
         "annexes": annexed and not any(piece.annex for piece in draft),
     }
-    result = {"draft": draft, "doubts": [why for why in doubts if doubts[why]]}
-    return result | detail_columns(details_in(whole))
+    reasons = [why for why in doubts if doubts[why]]
+    return {"draft": draft, "doubts": reasons, **detail_columns(details_in(whole))}
 
 
 def blocks_of(

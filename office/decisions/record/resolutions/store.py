@@ -1,11 +1,8 @@
-"""Loads and stores resolutions with their texts, and builds their addresses and subjects.
+"""Loads and stores resolutions with their texts, and builds their addresses and subjects."""
 
-A subject is the key under which the register of outgoing papers keeps a resolution:
-`resolution:SESSION:ITEM`.
-"""
-
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypedDict, Unpack
 from urllib.parse import quote
 
 from msgspec import to_builtins
@@ -16,23 +13,55 @@ from hub.errors import UserError
 from office.decisions.record.resolutions.tables import Resolution, resolutions, texts
 from office.decisions.record.resolutions.text.details import Details
 from office.decisions.record.resolutions.text.extraction import extract_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.database.rows import Values
 from office.kit.roles import ORGANIZERS, RECORD_READERS
 from office.kit.slice import SESSION
 from office.papers.outgoing.tables import outgoing
+from office.text.official.document import Official
 
 if TYPE_CHECKING:
+    from office.decisions.record.resolutions.annexes import AttachedAnnex
     from office.decisions.record.resolutions.text.final_text import Edit
+    from office.decisions.record.resolutions.voted_draft import VotedDraft
+
+
+class DraftColumns(TypedDict, total=False):
+    """The columns of `texts` that reading a draft fills."""
+
+    draft: list[Piece]
+    doubts: list[str]
+    details: Details
+    title: str
+
+
+class TextColumns(TypedDict, total=False):
+    """Columns of `texts`. One that is left out stays as it is."""
+
+    basis: str
+    title: str
+    version: int | None
+    chosen: Edit | None
+    reading: bool
+    issued_at: int | None
+    draft: Sequence[Piece]
+    doubts: list[str]
+    edits: Sequence[Edit | dict[str, Any]]  # a dict is stored as it is
+    locked: Official | None
+    notation: str
+    day: date | None
+    annexes: Sequence[AttachedAnnex] | None
+    details: Details | dict[str, Any] | None
+    voted: VotedDraft | None
+
 
 WRITERS, READERS = ORGANIZERS, ORGANIZERS | RECORD_READERS
 LIST = f"{SESSION}/resolutions"
 ONE = LIST + "/items/{item}"
 ISSUED = "/office/resolutions"
 HUB = ActingUser("hub", "")
-UNREAD: dict[str, object] = {
+UNREAD: TextColumns = {
     "version": None,
     "issued_at": None,
     "reading": False,
@@ -118,15 +147,15 @@ def get_or_create_resolution(tx: Change, session: int, item: str) -> ResolutionW
     return list_resolutions(tx.connection, resolutions.c.id == id)[0]
 
 
-def store_text(connection: Connection, id: int, **values: object) -> None:
+def store_text(connection: Connection, id: int, **values: Unpack[TextColumns]) -> None:
     """Update columns of a resolution's text. Structs among the values are stored as JSON."""
     plain = {name: value if name == "day" else to_builtins(value) for name, value in values.items()}
     connection.execute(texts.update().filter_by(id=id).values(plain))
 
 
-def detail_columns(details: Details) -> Values:
+def detail_columns(details: Details) -> DraftColumns:
     """Return the text columns for a draft's details. An empty title leaves the stored one."""
-    return {"details": details} | ({"title": details.title} if details.title else {})
+    return {"details": details, "title": details.title} if details.title else {"details": details}
 
 
 def lacks_details(row: ResolutionWithText | None) -> bool:
@@ -139,5 +168,5 @@ def store_typed_draft(connection: Connection, id: int, words: str, chosen: Edit)
     details, draft = extract_draft(parse_blocks(words))
     if not draft:
         raise UserError("resolutions.text_needed")
-    columns = {"draft": draft, "chosen": chosen} | detail_columns(details)
-    store_text(connection, id, **UNREAD | columns)
+    columns: TextColumns = {**UNREAD, "draft": draft, "chosen": chosen, **detail_columns(details)}
+    store_text(connection, id, **columns)

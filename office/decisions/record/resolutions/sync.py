@@ -30,6 +30,7 @@ from office.decisions.record.resolutions.store import (
     HUB,
     UNREAD,
     ResolutionWithText,
+    TextColumns,
     find_resolution,
     get_or_create_resolution,
     lacks_details,
@@ -180,16 +181,19 @@ def _store_decision(
         store_text(tx.connection, row.id, chosen=None)
     version, issued_at = (versions[-1].id, versions[-1].issued_at) if versions else (None, None)
     if version != row.version:
-        unread = {
-            "draft": [],
-            "doubts": ["drafts"] if versions[1:] else [],
-            "reading": bool(versions),
-        }
-        store_text(tx.connection, row.id, title=decided.title, details=None)
         # Points were settled for the old text, so they must be settled again.
         edits = [edit | {"matter": ""} for edit in row.edits if edit["key"]]
         store_text(
-            tx.connection, row.id, version=version, issued_at=issued_at, edits=edits, **unread
+            tx.connection,
+            row.id,
+            title=decided.title,
+            details=None,
+            version=version,
+            issued_at=issued_at,
+            edits=edits,
+            draft=[],
+            doubts=["drafts"] if versions[1:] else [],
+            reading=bool(versions),
         )
     if composed and not versions:
         store_composed(tx.connection, row.id, composed)
@@ -252,7 +256,8 @@ def choose_version(
     connection: Connection, row: ResolutionWithText, version: int, chosen: object
 ) -> None:
     """Replace a resolution's draft with another version, which the job will then read."""
-    store_text(connection, row.id, **UNREAD | {"reading": True, "version": version}, chosen=chosen)
+    columns: TextColumns = {**UNREAD, "reading": True, "version": version, "chosen": chosen}
+    store_text(connection, row.id, **columns)
 
 
 def _follow(job: Job[SessionArgs]) -> None:

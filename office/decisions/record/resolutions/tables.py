@@ -75,7 +75,7 @@ texts = Table(
     Column("reading", Boolean, nullable=False, default=False),
     Column("issued_at", BigInteger),  # when the delegates got this very draft
     Column("draft", JSON, nullable=False, default=[]),  # of `Piece`
-    Column("doubts", JSON, nullable=False, default=[]),
+    Column("doubts", JSON, nullable=False, default=[]),  # why a person should check the draft
     Column("edits", JSON, nullable=False, default=[]),  # of `Edit`
     Column("locked", JSON(none_as_null=True)),  # the `Official` that was submitted
     Column("notation", Text, nullable=False, default=""),  # for the search, once it is issued

@@ -5,6 +5,7 @@ A transcript's revision counts its changes.
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from typing import TypedDict, Unpack
 
 from msgspec import convert, to_builtins
 from sqlalchemy import Connection, Engine, select
@@ -97,7 +98,15 @@ def rewrite(connection: Connection, passage: int, words: list[Word]) -> None:
     _index(connection, passage, words)
 
 
-def touch(connection: Connection, id: int, **values: object) -> None:
+class Checking(TypedDict, total=False):
+    """Who has corrected and confirmed a transcript. What is left out stays as it is."""
+
+    corrected_by: str | None
+    confirmed_by: str | None
+    confirmed_at: int | None
+
+
+def touch(connection: Connection, id: int, **values: Unpack[Checking]) -> None:
     """Raise a transcript's revision, and set these columns."""
     update = transcripts.update().filter_by(id=id)
     connection.execute(update.values(revision=transcripts.c.revision + 1, **values))

@@ -68,7 +68,7 @@ def resolution(request: PageRequest) -> Response:
             typed["issuer"] = operations.stored_issuer(tx.connection, typed["issuer"])
         elif life and life.issued and life.issued.issuer is None:
             typed["issuer"] = None
-        key = operations.keep(tx, effects, life, typed)
+        key = operations.keep(tx, effects, life, **typed)
         if life and life.key != key:  # it has joined a recorded resolution
             examining = supervisions.select().filter_by(resolution=life.key)
             for supervision in fetch_all(tx.connection, Supervision, examining):
@@ -121,12 +121,12 @@ def relation(request: PageRequest) -> Response:
             excepts = "trừ" in form.part.data.lower()  # then it names the places that remain
             typed["places"] = "" if excepts else encode_places(places_in(form.part.data))
         if form.kind.data in OWN_DATES:
-            operations.date_part(tx, life, typed, link)
+            operations.date_part(tx, life, link, **typed)
             return life.key
         typed |= {"notation": form.other[0], "year": form.other[1]}
         sections, places = load_text(tx.connection, life.key), places_in(form.part.data)
         typed["origins"] = encode_origins(Origins(sections).find(form.other[0], places))
-        operations.relate(tx, effects, life, typed, link)
+        operations.relate(tx, effects, life, link, **typed)
         return life.key
 
     return _handle_form(

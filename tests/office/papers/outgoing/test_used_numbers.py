@@ -103,10 +103,9 @@ def test_a_convening_notice_keeps_its_number_in_another_spelling(office_db):
 def test_an_entered_resolution_takes_a_free_number(office_db):
     with on(office_db) as tx:
         operations.annul(tx, issued(tx, "a"), "Sai")
-        typed = {"title": "Phí", "day": DAY}
         with pytest.raises(UserError, match="number_annulled"):
-            keep(tx, Effects(tx.connection), None, typed | {"notation": "01/NQ-HĐND"})
-        keep(tx, Effects(tx.connection), None, typed | {"notation": "02/NQ-HĐND"})
+            keep(tx, Effects(tx.connection), None, title="Phí", notation="01/NQ-HĐND", day=DAY)
+        keep(tx, Effects(tx.connection), None, title="Phí", notation="02/NQ-HĐND", day=DAY)
         assert next_number(tx.connection, "resolution", DAY).number == 3
         with pytest.raises(UserError, match="number_typed"):
             written(tx, "resolution", "2/NQ-HĐND")

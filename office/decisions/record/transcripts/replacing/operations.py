@@ -1,7 +1,7 @@
 """Replaces a phrase at chosen places, and undoes that. The caller holds the write lock."""
 
 from collections.abc import Collection
-from typing import NamedTuple
+from typing import NamedTuple, Unpack
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
@@ -64,7 +64,7 @@ def _replace_in_speech(
     )
     connection.execute(insert, to_builtins(records[::-1]))
     # As with a single correction, whoever changes a confirmed text answers for it.
-    confirmation = (
+    confirmation: storage.Checking = (
         {"confirmed_by": batch.person, "confirmed_at": now} if transcript.confirmed_by else {}
     )
     _save(connection, transcript, text, **confirmation)
@@ -117,7 +117,10 @@ def _undo_in_speech(
 
 
 def _save(
-    connection: Connection, transcript: Transcript, text: SpeechWords, **values: object
+    connection: Connection,
+    transcript: Transcript,
+    text: SpeechWords,
+    **values: Unpack[storage.Checking],
 ) -> None:
     """Store the changed passages as a new revision, and set these columns of the transcript."""
     for passage, words in text.changed_passages().items():
