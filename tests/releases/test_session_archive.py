@@ -69,7 +69,7 @@ def test_the_portal_loses_the_reason_in_every_version(data: Path) -> None:
         account, paper = account_in(papers.settings, papers.office, 1), minutes_of(papers)
         other, signed = papers.add(session=1, item="mo"), papers.add(session=1, item="mo")
         with papers.change() as tx:
-            lines = [entry.line.text for entry in submitted_entries(tx.connection, paper.id)]
+            lines = [entry.paragraph.text for entry in submitted_entries(tx.connection, paper.id)]
             offered = (each for each in on_offer(tx.connection, 1) if each.id in (other, signed))
             documents = tuple(_document(each, []) for each in offered)
             session = replace(SessionSerializer(account, names=True).session(), documents=documents)

@@ -32,10 +32,13 @@ def _edit(job: Job[SessionArgs]) -> None:
         minutes = minutes_of(tx.connection, account, job.settings.language)
         for start, words, reason in ADDED:
             entry = next(
-                (element for element in minutes.entries if element.line.key.startswith(start)), None
+                (element for element in minutes.entries if element.paragraph.key.startswith(start)),
+                None,
             )
             if entry and not entry.hand:
-                wish = LineEdit(entry.line.key, Paragraph(f"{entry.line.text} {words}"), entry.seen)
+                wish = LineEdit(
+                    entry.paragraph.key, Paragraph(f"{entry.paragraph.text} {words}"), entry.seen
+                )
                 operations.save_edits(tx, minutes, [wish], reason)
 
 

@@ -142,10 +142,10 @@ def _take_back(
     undone: list[int] = []
     affected: set[tuple[str, str]] = set()
     for change in sorted(by_change):
-        subjects = _subjects(connection, change, by_change[change])
-        if not undone or subjects & affected:
+        targets = _targets(connection, change, by_change[change])
+        if not undone or targets & affected:
             undone.append(change)
-            affected |= subjects
+            affected |= targets
     for change in reversed(undone):
         with change_within(connection, user, now) as tx:
             tx.undo(change, own_only=False)
@@ -154,7 +154,7 @@ def _take_back(
             roster.enter(connection, user, now, business.number, decision)
 
 
-def _subjects(
+def _targets(
     connection: Connection, change: int, decisions: Collection[Decision]
 ) -> set[tuple[str, str]]:
     """Return the people, and the posts with a single holder, that a change concerns.

@@ -40,8 +40,8 @@ def file_resolution(
     """
     paper = build_resolution(business.meeting, decisions, request.now)
     place = {"session": business.number, "source": decisions[0].item, "item": item}
-    subject = paper.title[0].lower() + paper.title[1:]
-    title = say("personnel.paper_draft", subject=subject)
+    topic = paper.title[0].lower() + paper.title[1:]
+    title = say("personnel.paper_draft", subject=topic)
 
     def work(tx: Change) -> int:
         refuse_paper_item(tx, business.number, decisions[0].item)
@@ -53,7 +53,7 @@ def file_resolution(
         reason = say("personnel.paper_newer")
         document, _ = file_version(tx, facts, rendition, document, reason, "title")
         keys = [decision.key for decision in decisions]
-        filed = {"document": document, "rendition": rendition, "title": subject, "decisions": keys}
+        filed = {"document": document, "rendition": rendition, "title": topic, "decisions": keys}
         tx.connection.execute(filings.insert().values(**place, **filed))
         return document
 

@@ -23,7 +23,7 @@ def council_of(session: Session) -> str:
     return session.council.replace("HĐND", say("resolutions.council"))
 
 
-def subject_of(decisions: Sequence[Decision], elected: str) -> str:
+def topic_of(decisions: Sequence[Decision], elected: str) -> str:
     """Return a phrase for what was decided about which posts, without names.
 
     `elected` is the verb to use for an election.
@@ -36,7 +36,7 @@ def subject_of(decisions: Sequence[Decision], elected: str) -> str:
 
 
 def resolution_title(decisions: Sequence[Decision]) -> str:
-    return say("personnel.paper_about", subject=subject_of(decisions, say("personnel.confirming")))
+    return say("personnel.paper_about", subject=topic_of(decisions, say("personnel.confirming")))
 
 
 def compose_resolution(meeting: Meeting, vote: str, secret: Collection[str]) -> Official | None:
@@ -85,13 +85,13 @@ def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) 
     )
 
 
-def request_subject(request: RatificationRequest) -> str:
+def request_topic(request: RatificationRequest) -> str:
     """Return a phrase for what a request asks to ratify: the actions and their posts."""
-    return subject_of(request.decisions, say("personnel.verb_elect"))
+    return topic_of(request.decisions, say("personnel.verb_elect"))
 
 
 def request_title(request: RatificationRequest) -> str:
-    return say("personnel.request_title", subject=request_subject(request)).strip()
+    return say("personnel.request_title", subject=request_topic(request)).strip()
 
 
 def request_facts(business: PersonnelBusiness, request: RatificationRequest) -> str:

@@ -12,7 +12,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from office.council.roster.permissions import KEEPERS
 from office.decisions.personnel.following import lacking
-from office.decisions.personnel.papers import request_subject
+from office.decisions.personnel.papers import request_topic
 from office.decisions.personnel.queries import Matter, PersonnelBusiness
 from office.decisions.personnel.roster import Update
 from office.decisions.personnel.rules import Decision, files_for, read_decisions
@@ -92,7 +92,7 @@ def _ratification_steps(
 ) -> Iterator[Todo]:
     for ratification in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
-        detail = f"{ratification.authority}: {request_subject(ratification)}"
+        detail = f"{ratification.authority}: {request_topic(ratification)}"
         if ratification.void:
             yield todo("void")(path=paper_path(ratification.subject))
         elif ratification.waiting and ratification.sent:

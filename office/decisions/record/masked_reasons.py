@@ -1,4 +1,4 @@
-"""Masks private details in the reasons that may leave the office, and in the minutes' lines.
+"""Masks private details in the reasons that may leave the office, and in the minutes' paragraphs.
 
 The journal cannot be reworded, so the portal and the ordinary archive get these masked copies.
 """
@@ -35,7 +35,11 @@ def mask_reasons[T](value: T) -> T:
     return result  # type: ignore[no-any-return]
 
 
-def masked_line(line: DraftLine) -> DraftLine:
-    """Return a line with its private details masked. One that held any loses its formatting."""
-    words = mask_private(line.text)
-    return line if words == line.text else replace(line, text=words, bold=(), runs=(), inset=None)
+def masked_paragraph(paragraph: DraftLine) -> DraftLine:
+    """Return a paragraph with its private details masked. One that held any loses its formatting."""
+    words = mask_private(paragraph.text)
+    return (
+        paragraph
+        if words == paragraph.text
+        else replace(paragraph, text=words, bold=(), runs=(), inset=None)
+    )

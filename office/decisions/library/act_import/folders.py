@@ -42,10 +42,10 @@ def import_files(
     """
     with progress.step("progress.reading", len(files)) as step:
         for path, name in files:
-            for index, piece in enumerate(_open(settings, path, name)):
+            for index, member in enumerate(_open(settings, path, name)):
                 step.total = 0 if index else step.total  # an archive's total is unknown
                 wait_for_vote(settings.data_dir)
-                yield _import(office, settings, piece)
+                yield _import(office, settings, member)
                 step.advance()
 
 
@@ -63,29 +63,29 @@ def _open(settings: Settings, path: Path, name: str) -> Iterator[Piece]:
         yield from unpack(settings, Piece("", name, size, refusal or file))
 
 
-def _import(office: Engine, settings: Settings, piece: Piece) -> Result:
+def _import(office: Engine, settings: Settings, member: Piece) -> Result:
     """Import one file and describe the outcome. Only an error of the server is raised."""
-    if isinstance(piece.content, UserError):
-        return _refused(piece, piece.content)
+    if isinstance(member.content, UserError):
+        return _refused(member, member.content)
     user = ActingUser(HUB_ACTOR, "")
     try:
-        key, outcome = import_file(office, settings, user, piece.content, piece.name)
+        key, outcome = import_file(office, settings, user, member.content, member.name)
     except UserError as error:
         if error.reason in SERVER_ERRORS:
             raise
-        return _refused(piece, error)
+        return _refused(member, error)
     if outcome == Outcome.IMPORTED:
-        return Result(piece.name, piece.path, "imported", key)
+        return Result(member.name, member.path, "imported", key)
     with office.connect() as connection:
         act = name_acts(connection, [key]).get(key, "")
     message = text(terminal_language(), f"act_import.file_{outcome}", act=act)
     if outcome == Outcome.DIFFERS:
-        return Result(piece.name, piece.path, "differs", key, message)
-    return Result(piece.name, piece.path, "duplicate", key, message)
+        return Result(member.name, member.path, "differs", key, message)
+    return Result(member.name, member.path, "duplicate", key, message)
 
 
-def _refused(piece: Piece, error: UserError) -> Result:
+def _refused(member: Piece, error: UserError) -> Result:
     """Return the result of a file that was not imported. One of another type is only skipped."""
     message = text(terminal_language(), error.reason, **error.values)
     is_other = error.reason == OTHER_TYPE
-    return Result(piece.name, piece.path, "skipped" if is_other else "failed", message=message)
+    return Result(member.name, member.path, "skipped" if is_other else "failed", message=message)

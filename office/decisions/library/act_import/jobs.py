@@ -56,18 +56,20 @@ _NEXT = select(queued_files).filter_by(state=WAITING).order_by(queued_files.c.id
 
 
 def add_to_queue(
-    connection: Connection, user: ActingUser, piece: Piece, digest: str | None = None
+    connection: Connection, user: ActingUser, member: Piece, digest: str | None = None
 ) -> None:
-    """Queue a stored file, or record why a piece is refused. Either replaces an earlier failure."""
-    if _is_queued(connection, piece):
+    """Queue a stored file, or record why a member is refused. Either replaces an earlier failure."""
+    if _is_queued(connection, member):
         return
-    path = "/".join(map(safe_name, piece.path.split("/")[-5:]))
-    upload = piece.place.partition("/")[0]  # one archive may hold two files of one name
+    path = "/".join(map(safe_name, member.path.split("/")[-5:]))
+    upload = member.place.partition("/")[0]  # one archive may hold two files of one name
     is_earlier = ~queued_files.c.origin.startswith(f"{upload}/", autoescape=True)
     connection.execute(queued_files.delete().where(HAS_FAILED, is_earlier).filter_by(path=path))
-    values = _failure(piece.content) if isinstance(piece.content, UserError) else {"state": WAITING}
+    values = (
+        _failure(member.content) if isinstance(member.content, UserError) else {"state": WAITING}
+    )
     statement = queued_files.insert().values(
-        origin=piece.place,
+        origin=member.place,
         path=path,
         owner=user.actor,
         address=user.address,
@@ -85,8 +87,8 @@ def start_reading(connection: Connection) -> None:
         enqueue(connection, READ)
 
 
-def _is_queued(connection: Connection, piece: Piece) -> bool:
-    return bool(connection.scalar(select(queued_files.c.id).filter_by(origin=piece.place)))
+def _is_queued(connection: Connection, member: Piece) -> bool:
+    return bool(connection.scalar(select(queued_files.c.id).filter_by(origin=member.place)))
 
 
 def _failure(error: UserError) -> Values:
@@ -97,10 +99,10 @@ def _unpack(job: Job, upload: StoredUpload, whole: Piece) -> None:
     """Store each file of an upload and queue it, skipping those that an earlier run queued."""
     user = ActingUser(upload.owner, upload.address)
     began = monotonic()
-    for number, piece in enumerate(unpack(job.settings, whole)):
+    for number, member in enumerate(unpack(job.settings, whole)):
         job.progress(number, 0)
         with job.office.connect() as connection:
-            if _is_queued(connection, piece):
+            if _is_queued(connection, member):
                 began = monotonic()
                 continue
             waiting = select(func.count()).where(queued_files.c.state == WAITING)
@@ -108,11 +110,11 @@ def _unpack(job: Job, upload: StoredUpload, whole: Piece) -> None:
                 raise UserError("jobs.queue_full")
         _yield_to_vote(job)
         digest = None
-        if not isinstance(piece.content, UserError):
-            digest = save_file(job.office, job.settings, piece.content, machine_time())
+        if not isinstance(member.content, UserError):
+            digest = save_file(job.office, job.settings, member.content, machine_time())
         with write(job.office) as connection:
             job.require_lease(connection)
-            add_to_queue(connection, user, piece, digest)
+            add_to_queue(connection, user, member, digest)
         if monotonic() - began > TURN_SECONDS:
             give_way(job, job_kinds().keys() - {READ.name, RECEIVE.name})
 
@@ -122,8 +124,8 @@ def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
-        piece = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
-        add_to_queue(connection, ActingUser(upload.owner, upload.address), piece)
+        member = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
+        add_to_queue(connection, ActingUser(upload.owner, upload.address), member)
 
 
 def _read_queue(job: Job) -> None:

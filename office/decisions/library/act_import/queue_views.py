@@ -62,9 +62,9 @@ def begin_upload(request: PageRequest) -> Response:
     raw_size = request.form.get("size", "")[:18]
     size = int(raw_size) if raw_size.isdecimal() else 0
     if error := size_refusal(request.site.auth.settings, size):
-        piece = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
+        member = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
         with write(request.site.office) as connection:
-            add_to_queue(connection, request.acting_user, piece)
+            add_to_queue(connection, request.acting_user, member)
         return error_response(request, error)
     return start_upload(request, RECEIVE, {})
 

@@ -96,8 +96,8 @@ def check_text(
     cited = {citation.act.key for citation in citations if citation.act}
     comparisons = list(_compare(library, mentions, issuer)) if compare else []
     # An amending draft's own title often has nothing but a number.
-    subject = next((change.act.title for change in comparisons if change.act), title)
-    similar = library.on_subject(subject) if compare else []
+    topic = next((change.act.title for change in comparisons if change.act), title)
+    similar = library.on_topic(topic) if compare else []
     related = [act for act in similar if act.key not in cited]
     findings = Findings(
         citations=citations,

@@ -88,9 +88,11 @@ class ActText:
 
     def wording(self, annex: int, place: Place) -> str:
         """Return the text of a place with all below it, or "" if it is not found."""
-        pieces = self._pieces(annex, place.article)
-        units = units_of(pieces)
-        return "\n".join(piece.text for piece in pieces if contains(place, units[piece.key].place))
+        fragments = self._fragments(annex, place.article)
+        units = units_of(fragments)
+        return "\n".join(
+            fragment.text for fragment in fragments if contains(place, units[fragment.key].place)
+        )
 
     def unapplied(self, annex: int, place: Place) -> list[str]:
         """Return the acts whose changes to a place are not worked in."""
@@ -115,7 +117,7 @@ class ActText:
         marks = {number + mark for mark in (".", ")", "/", "-", *([""] if "." in number else []))}
         return None if marks.intersection(words) else False
 
-    def _pieces(self, annex: int, article: str) -> list[Piece]:
+    def _fragments(self, annex: int, article: str) -> list[Piece]:
         """Return an article's paragraphs in the form that `Amending` edits, keyed by position."""
         paragraphs = self._articles.get((annex, article), [])
         return [Piece(str(index), paragraph(text)) for index, text in enumerate(paragraphs)]
@@ -144,9 +146,9 @@ class ActText:
         if order.verb is Verb.ADD and place.level == 1:
             heading = "" if mark_in(order.new)[0] == 1 else f"Điều {place.article}.\n"
             return (heading + order.new).split("\n")
-        article = Amending(self._pieces(annex, place.article), literal=True)
+        article = Amending(self._fragments(annex, place.article), literal=True)
         try:
             article.carry_out(order, "new")
         except Doubt:
             return None
-        return [line for piece in article.pieces for line in piece.text.split("\n")]
+        return [line for fragment in article.fragments for line in fragment.text.split("\n")]

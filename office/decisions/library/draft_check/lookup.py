@@ -10,7 +10,7 @@ from office.decisions.library.acts import Act, cited_reference, load_acts, resol
 from office.decisions.library.draft_check.amendments import Amendment, read_amendments
 from office.decisions.library.draft_check.bodies import load_bodies
 from office.decisions.library.draft_check.consolidation import ActText, overlaps
-from office.decisions.library.draft_check.subjects import is_on_subject, subject_of
+from office.decisions.library.draft_check.topics import is_on_topic, topic_of
 from office.decisions.library.reading.citations import Citation
 from office.decisions.library.search.passages import search_passages
 from office.decisions.library.tables import passages
@@ -88,15 +88,15 @@ class Library:
             self._texts[act.key] = text
         return self._texts[act.key]
 
-    def on_subject(self, title: str) -> list[Act]:
-        """Return the acts on a subject that are in force, then those that nobody has checked."""
-        subject = subject_of(title)
-        found = search_passages(self._connection, read_question(subject), self._visible, limit=60)
+    def on_topic(self, title: str) -> list[Act]:
+        """Return the acts on a topic that are in force, then those that nobody has checked."""
+        topic = topic_of(title)
+        found = search_passages(self._connection, read_question(topic), self._visible, limit=60)
         close = {passage.act for passage in found if passage.close}
         acts = (
             act
             for act in self.acts(passage.act for passage in found)
-            if is_on_subject(act, subject, has_close_passage=act.key in close)
+            if is_on_topic(act, topic, has_close_passage=act.key in close)
         )
         current = (act for act in acts if act.status in (*IN_FORCE, "uncertain", "unchecked"))
         return sorted(current, key=lambda act: not act.checked)

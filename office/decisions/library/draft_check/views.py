@@ -72,7 +72,7 @@ def for_resolution(request: PageRequest, subject: str) -> TitledReports | None:
         if issued_on(connection, resolutions.c.id == resolution.row.id):
             return None
         library = Library(connection, request.today, findable_passages(request))
-        paragraphs = [piece.text for piece in resolution.pieces]
+        paragraphs = [fragment.text for fragment in resolution.fragments]
         findings = check_text(library, paragraphs, title=resolution.title)
         return [("", Reporter(request.user.language, library).report(findings))]
 

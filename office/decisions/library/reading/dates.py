@@ -51,8 +51,8 @@ def effective_day(statements: Sequence[str], adopted: date | None) -> date | Non
     """Return the day on which the act says that it takes effect."""
     # A date that was filled in by hand keeps the dots of its blank.
     texts = (re.sub(r"(ngày|tháng) [.…]*(\d+)[.…]* ", r"\1 \2 ", text) for text in statements)
-    pieces = [Piece("", Paragraph(text)) for text in texts]
-    stated = main_date(pieces, adopted or date.min)
+    fragments = [Piece("", Paragraph(text)) for text in texts]
+    stated = main_date(fragments, adopted or date.min)
     return plausible(stated.day) if stated else None
 
 

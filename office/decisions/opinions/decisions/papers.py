@@ -47,12 +47,12 @@ def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
     bound = named_bodies(request.db, words, request.today, [decision.body.name])
     council = request.site.council()
     if kind == RESOLUTION_PAPER:
-        type, title = RESOLUTION, _subject_of(decision)
+        type, title = RESOLUTION, _title_of(decision)
         facts = _grounds(decision, decision.result, council)
         text = f"QUYẾT NGHỊ:\n{decision.wording}"
     else:
         type = NOTICE
-        title = say("decisions.text_title", subject=lower_first(_subject_of(decision)))
+        title = say("decisions.text_title", subject=lower_first(_title_of(decision)))
         facts = _result_lines(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
     is_resolution = kind == RESOLUTION_PAPER
@@ -99,7 +99,7 @@ def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]
         say(
             "decisions.text_asked",
             body=decision.body.name,
-            subject=lower_first(_subject_of(decision)),
+            subject=lower_first(_title_of(decision)),
             sent=_day(decision.sent_at),
             deadline=_time(decision.deadline),
             declared=_day(decision.declared_at),
@@ -130,11 +130,11 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
     return "\n".join([say("decisions.text_remarks"), *lines, closing] if lines else [closing])
 
 
-def _subject_of(decision: Decision) -> str:
+def _title_of(decision: Decision) -> str:
     """Turn a decision's question into a paper's title, which begins with "Về"."""
     question = _plain(decision.question).rstrip(".?;: ")
-    is_subject = question.lower().startswith("về ")
-    return tidy_subject(question if is_subject else f"Về việc {lower_first(question)}")
+    is_title = question.lower().startswith("về ")
+    return tidy_subject(question if is_title else f"Về việc {lower_first(question)}")
 
 
 def _plain(words: str) -> str:

@@ -24,7 +24,7 @@ from office.decisions.record.annexes.extracts import (
     subject_of,
 )
 from office.decisions.record.loader import account_in
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome
 from office.papers.outgoing.operations import State, active_edition, give_back
@@ -108,7 +108,7 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     if source.paper is None:
         raise UserError("annexes.not_issued")
     account = account_in(job.settings, job.office, session)
-    lines = final_lines(job.settings, job.office, session, account)
+    lines = final_paragraphs(job.settings, job.office, session, account)
     wanted = [
         entry for entry in account.decisions if subject_of(source, entry) in job.args.subjects
     ]

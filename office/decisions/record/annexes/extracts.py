@@ -74,13 +74,16 @@ def file_name(account: Account, decision: Decision) -> str:
 def extract_of(
     account: Account,
     decision: Decision,
-    lines: Sequence[DraftLine],
+    paragraphs: Sequence[DraftLine],
     source: IssuedMinutes,
     language: str,
 ) -> Official:
-    """Return the extract of a decision. `lines` are the minutes with their manual edits."""
-    blocks = (_opening(account, decision, source, language), *_quoted(account, decision, lines))
-    if any(line.key == f"list:{decision.vote}" for line in lines):
+    """Return the extract of a decision. `paragraphs` are the minutes with their manual edits."""
+    blocks = (
+        _opening(account, decision, source, language),
+        *_quoted(account, decision, paragraphs),
+    )
+    if any(paragraph.key == f"list:{decision.vote}" for paragraph in paragraphs):
         listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
         blocks += (Paragraph(listed, Style.BASIS),)
     paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
@@ -123,11 +126,11 @@ def _opening(
 
 
 def _quoted(
-    account: Account, decision: Decision, lines: Sequence[DraftLine]
+    account: Account, decision: Decision, paragraphs: Sequence[DraftLine]
 ) -> Iterator[Paragraph]:
-    """Yield the minutes' lines on a decision and its sittings, with a gap mark between runs.
+    """Yield the minutes' paragraphs on a decision and its sittings, with a gap mark between runs.
 
-    The line that lists what else a vote decided is left out: it belongs to other dossiers.
+    The paragraph that lists what else a vote decided is left out: it belongs to other dossiers.
     """
     steps = [happening for happening in account.happenings if decision.vote == happening.vote]
     held = {step.sitting for step in steps if step.name == "VoteOpened"}
@@ -143,13 +146,13 @@ def _quoted(
     keys |= {f"{kind}:{sitting}" for kind in ("sitting", "opened", "quorum") for sitting in held}
     numbered = f"sheet:{decision.vote}:", f"halt:{decision.vote}:"
 
-    def belongs(line: DraftLine) -> bool:
-        is_of_item = line.item == decision.item and not line.key.startswith("list:")
-        return is_of_item or line.key in keys or line.key.startswith(numbered)
+    def belongs(paragraph: DraftLine) -> bool:
+        is_of_item = paragraph.item == decision.item and not paragraph.key.startswith("list:")
+        return is_of_item or paragraph.key in keys or paragraph.key.startswith(numbered)
 
-    written = (line for line in lines if line.text)
+    written = (paragraph for paragraph in paragraphs if paragraph.text)
     for place, (quoted, run) in enumerate(groupby(written, belongs)):
         if quoted:
-            yield from (replace(line.paragraph, key="") for line in run)
+            yield from (replace(paragraph.block, key="") for paragraph in run)
         elif place:
             yield GAP

@@ -25,7 +25,7 @@ from office.decisions.record.annexes.extracts import (
 from office.decisions.record.annexes.files import PRESS, annex_contents, makers_of, render_drawing
 from office.decisions.record.annexes.tables import extracts
 from office.decisions.record.loader import account_for
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 from office.decisions.record.minutes.paper import recipients_in
 from office.decisions.record.minutes.submission import RECIPIENTS_LETTERS
 from office.kit.acts import run_idempotent
@@ -137,6 +137,6 @@ def extract(request: PageRequest) -> Response:
     if decision is None or kind not in WRITERS:
         raise NotFound
     source = load_issued_minutes(request.db, session)
-    lines = final_lines(settings, request.site.office, session, account)
+    lines = final_paragraphs(settings, request.site.office, session, account)
     paper = extract_of(account, decision, lines, source, settings.language)
     return download(request, make_file(WRITERS[kind], paper), request.path["file"])

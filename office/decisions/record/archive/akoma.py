@@ -40,8 +40,8 @@ class Voting(NamedTuple):
     counts: dict[str, int]  # by `COUNTS`, and by `IF_ANY` where they apply
 
 
-def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> bytes:
-    """Return the course of the session as XML, from the lines of its minutes."""
+def debate_xml(account: Account, paragraphs: Sequence[DraftLine], language: str) -> bytes:
+    """Return the course of the session as XML, from the paragraphs of its minutes."""
     export = account.export
     opened = next(
         (sitting.opened_at for sitting in export.sittings if sitting.opened_at), export.head.at
@@ -61,7 +61,7 @@ def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> b
         href = f"/ontology/person/vn/{place}-{slug(person.name)}"
         add(references, "TLCPerson", eId=f"person_{place}", href=href, showAs=person.name)
     add_preface(debate, export.session.name, export.mark)
-    _sections(add(debate, "debateBody"), account, lines)
+    _sections(add(debate, "debateBody"), account, paragraphs)
     return as_xml(debate)
 
 
@@ -171,50 +171,55 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
             add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 
 
-def _sections(body: Element, account: Account, lines: Sequence[DraftLine]) -> None:
+def _sections(body: Element, account: Account, paragraphs: Sequence[DraftLine]) -> None:
     """Add a section for each heading of the minutes, with its speeches and narrative."""
     speeches = {entry.id: entry for entry in account.export.speeches}
-    for number, (heading, draft_lines) in enumerate(_under_headings(lines), 1):
+    for number, (heading, drafted) in enumerate(_under_headings(paragraphs), 1):
         section = add(body, "debateSection", name="section", eId=f"dbsect_{number}")
         if heading:
             add(section, "heading", heading)
-        for speech, some in groupby(draft_lines, lambda line: speeches.get(line.speech)):
+        for speech, some in groupby(drafted, lambda paragraph: speeches.get(paragraph.speech)):
             if speech:
                 _speech(section, account, speech, some)
             else:
                 _narratives(section, some)
-        if not draft_lines:
+        if not drafted:
             add(section, "narrative")  # the schema knows no section of a heading alone
 
 
-def _under_headings(lines: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
+def _under_headings(paragraphs: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
     results: list[tuple[str, list[DraftLine]]] = [("", [])]
-    for line in lines:
-        if line.style in (Style.PART, Style.HEADING):
-            results.append((line.text, []))
+    for paragraph in paragraphs:
+        if paragraph.style in (Style.PART, Style.HEADING):
+            results.append((paragraph.text, []))
         else:
-            results[-1][1].append(line)
+            results[-1][1].append(paragraph)
     return [entry for entry in results if any(entry)] or results
 
 
-def _narratives(section: Element, lines: Iterable[DraftLine]) -> None:
-    """Add the lines that belong to no speech. That of a vote gets the vote's id."""
-    for line in lines:
-        if isinstance(line.inset, Table):
-            _table(add(section, "other"), line.inset)
+def _narratives(section: Element, paragraphs: Iterable[DraftLine]) -> None:
+    """Add the paragraphs that belong to no speech. That of a vote gets the vote's id."""
+    for paragraph in paragraphs:
+        if isinstance(paragraph.inset, Table):
+            _table(add(section, "other"), paragraph.inset)
             continue
-        kind, _, vote = line.key.partition(":")
-        add(section, "narrative", line.text, **({"eId": f"vote_{vote}"} if kind == "vote" else {}))
+        kind, _, vote = paragraph.key.partition(":")
+        add(
+            section,
+            "narrative",
+            paragraph.text,
+            **({"eId": f"vote_{vote}"} if kind == "vote" else {}),
+        )
 
 
 def _speech(
-    section: Element, account: Account, speech: SpeechRecord, lines: Iterable[DraftLine]
+    section: Element, account: Account, speech: SpeechRecord, paragraphs: Iterable[DraftLine]
 ) -> None:
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"
     spoken = add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
     add(spoken, "from", account.name_of(speech.person))
-    _blocks(spoken, (line.paragraph for line in lines))
+    _blocks(spoken, (paragraph.block for paragraph in paragraphs))
 
 
 def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) -> None:

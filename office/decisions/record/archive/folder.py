@@ -26,13 +26,13 @@ from office.decisions.record.archive.record import (
 from office.decisions.record.archive.secrecy import restrictions_of
 from office.decisions.record.drafting import Wording, draft
 from office.decisions.record.loader import account_in
-from office.decisions.record.masked_reasons import masked_account, masked_line
+from office.decisions.record.masked_reasons import masked_account, masked_paragraph
 from office.decisions.record.minutes.earlier_papers import (
     VERSIONS_WITH_REASONS,
     WITH_REASONS,
     read_papers,
 )
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
 
@@ -105,8 +105,8 @@ def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[],
 def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
     account = writer.account
     if account.part is Part.OPEN:
-        final = final_lines(writer.settings, writer.office, account.session, account)
-        lines = list(map(masked_line, final))
+        final = final_paragraphs(writer.settings, writer.office, account.session, account)
+        lines = list(map(masked_paragraph, final))
     else:
         transcripts = {speech: speech_text for speech, (speech_text, _) in spoken.items()}
         lines = list(draft(account, Wording(writer.language), transcripts))

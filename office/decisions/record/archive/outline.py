@@ -54,16 +54,16 @@ def split_closing(blocks: Sequence[Block]) -> tuple[Sequence[Block], Sequence[Bl
 
 def outline(blocks: Sequence[Block], annex: int = 0) -> Node:
     """Parse a text into a tree, and return the root, whose own blocks are the preamble."""
-    pieces = [Piece(str(at), display_block(block)) for at, block in enumerate(blocks)]
-    units = list(units_of(pieces).values())
+    fragments = [Piece(str(at), display_block(block)) for at, block in enumerate(blocks)]
+    units = list(units_of(fragments).values())
     path, taken = [Node(id=f"annex_{annex}" if annex else "")], set[str]()
-    for at, (piece, unit) in enumerate(zip(pieces, units, strict=True)):
+    for at, (fragment, unit) in enumerate(zip(fragments, units, strict=True)):
         # "Mục 1" has its title on the next line, and only that is known to end an article.
         between = not all(near.place.level for near in units[at : at + 2])
-        division = _division(piece.block, path) if between else None
-        node = _unit(piece.block, id_of(unit.place, annex)) if unit.level else division
+        division = _division(fragment.block, path) if between else None
+        node = _unit(fragment.block, id_of(unit.place, annex)) if unit.level else division
         if node is None:
-            _append(path[-1], piece.block)
+            _append(path[-1], fragment.block)
             continue
         node.id = _unique(node.id, taken)
         path = [above for above in path if RANKS.index(above.tag) < RANKS.index(node.tag)]

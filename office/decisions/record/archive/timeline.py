@@ -16,7 +16,7 @@ from office.decisions.record.account import Account, Happening, to_local_time
 from office.decisions.record.archive.recordings import Spoken
 from office.decisions.record.drafting import DraftLine, Wording
 from office.decisions.record.drafting.repeats import status_note, with_status
-from office.decisions.record.drafting.votes import unreached_clauses, vote_lines
+from office.decisions.record.drafting.votes import unreached_clauses, vote_paragraphs
 from office.decisions.record.recordings.storage import unrecorded_in
 from office.kit.rendering import format_percent
 from office.sessions.session.paper.verifiable import brief, notice
@@ -133,7 +133,7 @@ class Timeline:
     def _result(self, vote: VoteRecord, base: Moment) -> Moment:
         """Add a vote's verdict, counts and notes to a moment."""
         if not (vote.result and vote.tally and vote.frozen):
-            lines = vote_lines(
+            lines = vote_paragraphs(
                 self.account, self.wording, vote, DraftLine(key="", text="", events=())
             )
             return replace(base, passed=True, notes=tuple(line.text for line in lines)[1:])

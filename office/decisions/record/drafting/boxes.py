@@ -1,4 +1,4 @@
-"""The lines about verifiable votes: each box, broken sealings, and what became of the keys."""
+"""The paragraphs about verifiable votes: each box, broken sealings, and what became of the keys."""
 
 from collections.abc import Iterator
 from itertools import groupby
@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.record.shapes import ActRecord
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftLine, Wording
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.sessions.session.paper.verifiable import facts
 
 WORDS = {
@@ -19,26 +19,26 @@ WORDS = {
 }
 
 
-def box_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the line that describes a verifiable vote's ballot box.
+def box_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraph that describes a verifiable vote's ballot box.
 
     It uses no text blocks, so that an office cannot reword the notice or an objection away.
     """
     if vote.box is None:
         return
     sentences = [wording.word("words.unreviewed")]
-    if not (vote.sheet and vote.sheet.issued):  # a counted sheet has a line that says so
+    if not (vote.sheet and vote.sheet.issued):  # a counted sheet has a paragraph that says so
         sentences.append(wording.word("boxed.papers", issued=vote.box.issued, returned=vote.given))
     sentences += [
         f"{what}: {value}." for what, value in facts(vote.box, account.name_of, wording.language)
     ]
-    yield replace(line, key=f"box:{vote.id}", text=" ".join(sentences))
+    yield replace(paragraph, key=f"box:{vote.id}", text=" ".join(sentences))
 
 
-def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield the lines about sealing the box. Members who wipe their keys in a row share one."""
+def lines(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs about sealing the box. Members who wipe their keys in a row share one."""
     for (event, _), run in groupby(account.export.sealings, _group_key):
         acts = list(run)
         names = (who for action in acts for who in action.detail.get("members", [action.by]))
@@ -51,9 +51,9 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
         )
         events = tuple(action.number for action in acts)
         item = account.by_number[events[0]].item
-        yield DraftLine(key=f"sealing:{events[0]}", text=text, events=events, item=item)
+        yield DraftParagraph(key=f"sealing:{events[0]}", text=text, events=events, item=item)
 
 
 def _group_key(action: ActRecord) -> tuple[str, int]:
-    """Return a key that is equal only for wipings of keys, which share a line."""
+    """Return a key that is equal only for wipings of keys, which share a paragraph."""
     return action.event, 0 if action.event == "KeyWiped" else action.number

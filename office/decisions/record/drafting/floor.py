@@ -1,4 +1,4 @@
-"""The lines about speeches, written opinions, groups' summaries, questions and promises."""
+"""The paragraphs about speeches, written opinions, groups' summaries, questions and promises."""
 
 from collections.abc import Iterator, Mapping
 
@@ -11,7 +11,7 @@ from hub.record.question_shapes import QuestionRecord
 from hub.record.shapes import SpeechRecord
 from office.decisions.record.account import Account
 from office.decisions.record.drafting.lines import (
-    DraftLine,
+    DraftParagraph,
     SpeechText,
     Wording,
     as_clause,
@@ -26,17 +26,17 @@ NOT_PUT = frozenset({QuestionStage.WITHDRAWN, QuestionStage.REJECTED})
 
 def lines(
     account: Account, wording: Wording, transcripts: Mapping[str, SpeechText]
-) -> Iterator[DraftLine]:
-    """Yield all lines of the discussion, unordered. `transcripts` has the speeches' words."""
+) -> Iterator[DraftParagraph]:
+    """Yield all paragraphs of the discussion, unordered. `transcripts` has the speeches' words."""
     for speech in account.export.speeches:
-        line = _speech(account, wording, speech)
-        yield line
+        paragraph = _speech(account, wording, speech)
+        yield paragraph
         if answered := join_clauses(_answered(account, wording, speech)):
             text = wording.block("answers", questions=answered)
-            yield replace(line, key=f"answers:{speech.id}", text=text, speech="")
+            yield replace(paragraph, key=f"answers:{speech.id}", text=text, speech="")
         if (words := transcripts.get(speech.id)) and words.text.strip():
             text = wording.block("said" if words.confirmed else "said_machine", words=words.text)
-            yield replace(line, key=f"said:{speech.id}", text=text)
+            yield replace(paragraph, key=f"said:{speech.id}", text=text)
     for question in account.export.questions:
         if question.stage not in NOT_PUT:
             yield from _question(account, wording, question)
@@ -45,7 +45,7 @@ def lines(
     for summary in account.summaries:
         points = join_clauses(map(as_clause, summary.points))
         text = wording.block("summary", room=summary.room, count=summary.opinions, points=points)
-        yield DraftLine(
+        yield DraftParagraph(
             key=f"summary:{summary.number}", text=text, events=(summary.number,), item=summary.item
         )
 
@@ -90,7 +90,7 @@ def respondent(name: str, question: QuestionRecord) -> str:
     return f"{name} ({post})" if post else name
 
 
-def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLine:
+def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftParagraph:
     spoken = speech.spoken_ms
     room = next(entry.name for entry in account.export.rooms if entry.id == speech.room)
     text = wording.block(
@@ -102,7 +102,7 @@ def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLi
         length=format_duration(wording.language, round((spoken or 0) / 1000)),
     )
     item, events = speech.item or "", (int(speech.id),)
-    return DraftLine(
+    return DraftParagraph(
         key=f"speech:{speech.id}", text=text, events=events, item=item, speech=speech.id
     )
 
@@ -125,8 +125,10 @@ def _answered(account: Account, wording: Wording, answer: SpeechRecord) -> Itera
             )
 
 
-def _question(account: Account, wording: Wording, question: QuestionRecord) -> Iterator[DraftLine]:
-    """Yield the lines for a question and for its written answer.
+def _question(
+    account: Account, wording: Wording, question: QuestionRecord
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs for a question and for its written answer.
 
     They stand below the speech in which it was asked, or where it was handed in.
     """
@@ -139,11 +141,11 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
     words = question.text.strip() or question.topic.strip()
     block = "question_written" if not asked else "question" if words else "questioned"
     text = wording.block(block, words=sentence(words or "…"), **named)
-    line = DraftLine(
+    paragraph = DraftParagraph(
         key=f"question:{question.id}", text=text, events=events, item=question.item or ""
     )
     if asked or question.form or question.due:
-        yield line
+        yield paragraph
     if question.due:
         block = "answer_received" if question.received else "answer_due"
         days = {
@@ -151,10 +153,10 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
             "received": format_days_off(question.received),
         }
         text = wording.block(block, to=to, document=question.document, **days)
-        yield replace(line, key=f"answer:{question.id}", text=text)
+        yield replace(paragraph, key=f"answer:{question.id}", text=text)
 
 
-def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
+def _opinions(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
     written = {
         happening.at: happening.number
         for happening in account.happenings
@@ -166,20 +168,20 @@ def _opinions(account: Account, wording: Wording) -> Iterator[DraftLine]:
             named = describe_speaker(account, wording, request.person)
             text = wording.block("opinion", who=named, words=sentence(request.opinion))
             events = (written[request.opinion_at],)
-            yield DraftLine(
+            yield DraftParagraph(
                 key=f"opinion:{request.id}", text=text, events=events, item=request.item or ""
             )
 
 
-def _promises(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield a line for each promise that was not withdrawn."""
+def _promises(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+    """Yield a paragraph for each promise that was not withdrawn."""
     for promise in account.export.promises:
         if not promise.withdrawn:
             block, words = "promise_by" if promise.due else "promise", sentence(promise.text)
             text = wording.block(
                 block, body=promise.body, words=words, due=format_days_off(promise.due)
             )
-            yield DraftLine(
+            yield DraftParagraph(
                 key=f"promise:{promise.id}",
                 text=text,
                 events=(promise.number,),

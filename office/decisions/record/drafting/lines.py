@@ -1,4 +1,4 @@
-"""A line of the minutes, and the text blocks from which lines are worded."""
+"""A paragraph of the minutes, and the text blocks from which paragraphs are worded."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -13,7 +13,7 @@ BLOCK = re.compile(r"record\.block_(\w+)")
 PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
-class DraftLine(Struct, frozen=True, kw_only=True):
+class DraftParagraph(Struct, frozen=True, kw_only=True):
     """A paragraph of the draft. Its key stays the same while the journal grows."""
 
     key: str
@@ -33,7 +33,7 @@ class DraftLine(Struct, frozen=True, kw_only=True):
         return self.key.startswith(("vote:", "annulled:", "reopened:"))
 
     @property
-    def paragraph(self) -> Paragraph:
+    def block(self) -> Paragraph:
         return Paragraph(self.text, self.style, self.bold, self.key, self.runs, self.inset)
 
 

@@ -1,17 +1,17 @@
-"""The lines that record a loss of data and the chair's decision. No office can reword them."""
+"""The paragraphs that record a loss of data and the chair's decision. No office can reword them."""
 
 from collections.abc import Iterator
 
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.loss_state import Loss, LossEffect, LostVote
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
+from office.decisions.record.drafting.lines import DraftParagraph, Wording, as_clause, join_clauses
 
 DECLARED = {True: "record.loss_passed", False: "record.loss_failed", None: "record.loss_declared"}
 
 
-def loss_lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield a line for each loss and each decision. One during the preparation is left out."""
+def loss_paragraphs(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+    """Yield a paragraph for each loss and each decision. One during the preparation is left out."""
     is_loss_reported = False
     for happening in account.happenings:
         loss = account.losses.get(happening.number)
@@ -24,7 +24,7 @@ def loss_lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
         else:
             continue
         number = happening.number
-        yield DraftLine(
+        yield DraftParagraph(
             key=f"loss:{number}", text=text, events=(number,), item=happening.item, figures=True
         )
 

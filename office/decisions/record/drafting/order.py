@@ -1,6 +1,6 @@
-"""Orders a sitting's lines as things happened, keeping together what belongs to one item.
+"""Orders a sitting's paragraphs as things happened, keeping together what belongs to one item.
 
-A line is placed by the first of those events.
+A paragraph is placed by the first of those events.
 """
 
 from collections import defaultdict
@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from office.decisions.record.account import Account, Happening
 
 if TYPE_CHECKING:
-    from office.decisions.record.drafting.lines import DraftLine
+    from office.decisions.record.drafting.lines import DraftParagraph
 
 Position = tuple[int, int, int]  # where its section begins, where its span does, and its own event
 
@@ -31,35 +31,36 @@ class Span:
 
 
 def sections(
-    account: Account, sitting: str, lines: Sequence[DraftLine]
-) -> list[tuple[str, list[Span | DraftLine]]]:
-    """Return the items in their order, each with its spans and lines. An item may come again."""
-    lines = sorted(lines, key=lambda line: line.events[0])
-    spans = _spans(account, sitting, lines)
+    account: Account, sitting: str, paragraphs: Sequence[DraftParagraph]
+) -> list[tuple[str, list[Span | DraftParagraph]]]:
+    """Return the items in their order, each with its spans and paragraphs. An item may come again."""
+    paragraphs = sorted(paragraphs, key=lambda paragraph: paragraph.events[0])
+    spans = _spans(account, sitting, paragraphs)
     # A decision on an item that is not under way interrupts the one that is.
     cuts = {
-        line.events[0]
-        for line in lines
-        if line.is_decision and not any(entry.covers(line.events[0]) for entry in spans[line.item])
+        paragraph.events[0]
+        for paragraph in paragraphs
+        if paragraph.is_decision
+        and not any(entry.covers(paragraph.events[0]) for entry in spans[paragraph.item])
     }
-    placed: list[tuple[Position, str, Span | DraftLine]] = [
+    placed: list[tuple[Position, str, Span | DraftParagraph]] = [
         ((entry.start, entry.start, 0), item, entry)
         for item, item_spans in spans.items()
         for entry in item_spans
     ]
     anchors: dict[str, int] = {}
-    for line in lines:
-        number = line.events[0]
-        if number in cuts or not line.item:
-            anchors[line.item] = number
+    for paragraph in paragraphs:
+        number = paragraph.events[0]
+        if number in cuts or not paragraph.item:
+            anchors[paragraph.item] = number
             position = number, 0, number
-        elif item_spans := spans[line.item]:
+        elif item_spans := spans[paragraph.item]:
             span = _nearest(item_spans, number)
             passed = (cut for cut in cuts if cut < number and span.covers(cut))
             position = max(passed, default=span.start), span.start, number
         else:
-            position = anchors.setdefault(line.item, number), 0, number
-        placed.append((position, line.item, line))
+            position = anchors.setdefault(paragraph.item, number), 0, number
+        placed.append((position, paragraph.item, paragraph))
     placed.sort(key=lambda entry: entry[0])
     return [
         (item, [entry[2] for entry in run]) for item, run in groupby(placed, lambda entry: entry[1])
@@ -77,7 +78,9 @@ def _nearest(spans: list[Span], number: int) -> Span:
     )
 
 
-def _spans(account: Account, sitting: str, lines: Sequence[DraftLine]) -> dict[str, list[Span]]:
+def _spans(
+    account: Account, sitting: str, paragraphs: Sequence[DraftParagraph]
+) -> dict[str, list[Span]]:
     """Return the times during which each item was under way in a sitting.
 
     Groups that discuss an item side by side share one span.
@@ -102,9 +105,9 @@ def _spans(account: Account, sitting: str, lines: Sequence[DraftLine]) -> dict[s
         elif happening.name == "ItemFinished":  # it began behind closed doors
             after = item_spans[-1].last.number if item_spans else 0
             line_events = (
-                line.events[0]
-                for line in lines
-                if line.item == happening.item and line.events[0] > after
+                paragraph.events[0]
+                for paragraph in paragraphs
+                if paragraph.item == happening.item and paragraph.events[0] > after
             )
             item_spans.append(
                 Span(happening, happening, min((happening.number, *line_events)), set())

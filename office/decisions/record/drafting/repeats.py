@@ -1,8 +1,8 @@
-"""The lines that say what became of a vote: halted, annulled, replaced or repeated.
+"""The paragraphs that say what became of a vote: halted, annulled, replaced or repeated.
 
 They use no text blocks, so that an office cannot reword them away.
 
-Where a function takes `line`, that is the vote's own line, which it copies with a new key and text.
+Where a function takes `paragraph`, that is the vote's own paragraph, which it copies with a new key and text.
 """
 
 from collections.abc import Iterable, Iterator
@@ -14,7 +14,7 @@ from hub.meeting.kinds import ResultStatus
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account, Happening
 from office.decisions.record.drafting.lines import (
-    DraftLine,
+    DraftParagraph,
     Wording,
     as_clause,
     join_clauses,
@@ -30,34 +30,36 @@ AFTER_OUTAGE = {"VoteContinued": "record.continued", "VoteClosed": "record.close
 ENDS = frozenset({"ResultDeclared", "SheetDeclared", "VoteAnnulled", "BoxLost"})
 
 
-def repeat_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
+def repeat_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
     if earlier := _declaration_times(account, wording, vote.replaces):
         text = wording.word("record.repeats", when=earlier, reason=_reason(wording, [vote]))
     elif vote.repeat_reason:
         text = wording.word("record.repeated", reason=sentence(vote.repeat_reason))
     else:
         return
-    yield replace(line, key=f"repeat:{vote.id}", text=text)
+    yield replace(paragraph, key=f"repeat:{vote.id}", text=text)
 
 
-def halt_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the lines about a vote's halts, outages and changes of chair, then who left or came."""
-    steps = [account.by_number[number] for number in line.events]
+def halt_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs about a vote's halts, outages and changes of chair, then who left or came."""
+    steps = [account.by_number[number] for number in paragraph.events]
     incidents = [
-        *_quorum_halts(wording, vote, steps, line),
-        *_outages(account, wording, steps, line),
+        *_quorum_halts(wording, vote, steps, paragraph),
+        *_outages(account, wording, steps, paragraph),
         *(
-            (number, handover_line(account, wording, number))
+            (number, handover_paragraph(account, wording, number))
             for number in handovers_during(account, steps)
         ),
     ]
     for number, incident in sorted(incidents, key=itemgetter(0)):
-        # The first event places a line, so these keep the vote's and stand before its result.
-        yield replace(incident, events=tuple(sorted({*line.events, number})), item=line.item)
+        # The first event places a paragraph, so these keep the vote's and stand before its result.
+        yield replace(
+            incident, events=tuple(sorted({*paragraph.events, number})), item=paragraph.item
+        )
     if (turnover := account.turnovers.get(vote.id)) and (turnover.left or turnover.came):
         counts = {"record.voters_left": turnover.left, "record.voters_came": turnover.came}
         changes = join_clauses(
@@ -66,13 +68,13 @@ def halt_lines(
         text = wording.word("record.turnover", changes=changes)
         if vote.declared_at:
             text += f" {wording.word('record.counted_at_opening')}"
-        yield replace(line, key=f"turnover:{vote.id}", text=text)
+        yield replace(paragraph, key=f"turnover:{vote.id}", text=text)
 
 
 def _quorum_halts(
-    wording: Wording, vote: VoteRecord, steps: list[Happening], line: DraftLine
-) -> Iterator[tuple[int, DraftLine]]:
-    """Yield a line for each time that a vote lost its quorum, with that event's number."""
+    wording: Wording, vote: VoteRecord, steps: list[Happening], paragraph: DraftParagraph
+) -> Iterator[tuple[int, DraftParagraph]]:
+    """Yield a paragraph for each time that a vote lost its quorum, with that event's number."""
     event_by_time = {step.at: step.number for step in steps if step.name == "QuorumLost"}
     for place, halt in enumerate(vote.halts):
         figures = {"present": halt.present, "needed": halt.needed}
@@ -84,20 +86,23 @@ def _quorum_halts(
         if halt.at in event_by_time:
             yield (
                 event_by_time[halt.at],
-                replace(line, key=f"halt:{vote.id}:{place}", text=" ".join(sentences)),
+                replace(paragraph, key=f"halt:{vote.id}:{place}", text=" ".join(sentences)),
             )
 
 
 def _outages(
-    account: Account, wording: Wording, steps: list[Happening], line: DraftLine
-) -> Iterator[tuple[int, DraftLine]]:
-    """Yield a line for each server failure during a vote, with that event's number."""
+    account: Account, wording: Wording, steps: list[Happening], paragraph: DraftParagraph
+) -> Iterator[tuple[int, DraftParagraph]]:
+    """Yield a paragraph for each server failure during a vote, with that event's number."""
     for place, step in enumerate(steps):
         if since := account.outages.get(step.number):
             sentences = [wording.word("record.interrupted", hour=wording.hour(since))]
             if end := next((later for later in steps[place:] if later.name in AFTER_OUTAGE), None):
                 sentences.append(wording.word(AFTER_OUTAGE[end.name], hour=wording.hour(end.at)))
-            yield step.number, replace(line, key=f"outage:{step.number}", text=" ".join(sentences))
+            yield (
+                step.number,
+                replace(paragraph, key=f"outage:{step.number}", text=" ".join(sentences)),
+            )
 
 
 def handovers_during(account: Account, steps: list[Happening]) -> list[int]:
@@ -115,12 +120,12 @@ def visible_handovers(account: Account) -> list[int]:
     return [step.number for step in steps if step.item not in account.secret]
 
 
-def handover_line(account: Account, wording: Wording, number: int) -> DraftLine:
-    """Return the line that says who presides from an event on."""
+def handover_paragraph(account: Account, wording: Wording, number: int) -> DraftParagraph:
+    """Return the paragraph that says who presides from an event on."""
     step = account.by_number[number]
     name = account.polite_name(account.handovers[number], wording.language)
     text = wording.block("handed_over", name=name, hour=wording.hour(step.at))
-    return DraftLine(key=f"chair:{number}", text=text, events=(number,), item=step.item)
+    return DraftParagraph(key=f"chair:{number}", text=text, events=(number,), item=step.item)
 
 
 def with_status(words: str, vote: VoteRecord, language: str) -> str:
@@ -145,15 +150,15 @@ def status_note(account: Account, wording: Wording, vote: VoteRecord) -> str:
     return f"{text} {wording.word('record.replaced_by', titles=titles, when=when, reason=reason)}"
 
 
-def annulment_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the line that records the annulment of a declared result.
+def annulment_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraph that records the annulment of a declared result.
 
     It stands where the annulment happened, which may be a day later.
     """
     events = tuple(
-        event for event in line.events if account.by_number[event].name == "VoteAnnulled"
+        event for event in paragraph.events if account.by_number[event].name == "VoteAnnulled"
     )
     if not (events and vote.declared_at and vote.annulled_at):
         return
@@ -167,7 +172,7 @@ def annulment_lines(
     )
     if earlier := _declaration_times(account, wording, account.restored.get(vote.id, ())):
         text += f" {wording.word('record.stands_again', when=earlier)}"
-    yield replace(line, key=f"annulled:{vote.id}", text=text, events=events)
+    yield replace(paragraph, key=f"annulled:{vote.id}", text=text, events=events)
 
 
 def _annulment_key(account: Account, event: int) -> str:

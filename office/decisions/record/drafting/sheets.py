@@ -1,4 +1,4 @@
-"""The lines of elections and other ballots on persons: the adopted list, and the counts."""
+"""The paragraphs of elections and other ballots on persons: the adopted list, and the counts."""
 
 from collections.abc import Iterator
 
@@ -8,23 +8,23 @@ from hub.meeting.state.election_state import Nomination
 from hub.record.sheet_export import SheetRecord
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account, Nominee, SheetWords
-from office.decisions.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
+from office.decisions.record.drafting.lines import DraftParagraph, Wording, as_clause, join_clauses
 from office.kit.rendering import format_percent
 from office.sessions.session.paper.sheet_minutes import person_words
 
 
-def list_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the lines that name the candidates on an adopted list, and who nominated each."""
+def list_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs that name the candidates on an adopted list, and who nominated each."""
     nominees = account.nominees.get(vote.id, ())
     if nominees:
-        yield replace(line, key=f"candidates:{vote.id}", text=wording.block("candidates"))
+        yield replace(paragraph, key=f"candidates:{vote.id}", text=wording.block("candidates"))
     for nominee in nominees:
         who = person_words(nominee.name, nominee.posts, nominee.post, wording.language)
         how = _nomination(account, wording, nominee)
         text = wording.block("candidate", name=who, how=how and f" ({how})")
-        yield replace(line, key=f"candidate:{nominee.id}", text=text)
+        yield replace(paragraph, key=f"candidate:{nominee.id}", text=text)
 
 
 def _nomination(account: Account, wording: Wording, nominee: Nominee) -> str:

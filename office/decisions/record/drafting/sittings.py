@@ -1,4 +1,4 @@
-"""The lines of a sitting itself: who attended, the quorum, breaks, closed doors and its end."""
+"""The paragraphs of a sitting itself: who attended, the quorum, breaks, closed doors and its end."""
 
 import re
 from collections.abc import Iterator
@@ -8,10 +8,10 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import quorum_needed
 from hub.record.shapes import AttendanceRecord, SittingRecord
 from office.decisions.record.account import Account, Part, substitutes_at, to_local_time
-from office.decisions.record.drafting.lines import DraftLine, Wording, join_clauses, sentence
-from office.decisions.record.drafting.losses import loss_lines
+from office.decisions.record.drafting.lines import DraftParagraph, Wording, join_clauses, sentence
+from office.decisions.record.drafting.losses import loss_paragraphs
 from office.decisions.record.drafting.repeats import (
-    handover_line,
+    handover_paragraph,
     handovers_during,
     visible_handovers,
 )
@@ -56,19 +56,19 @@ def events(account: Account, sitting: SittingRecord, step: str) -> tuple[int, ..
     return tuple(entry.number for entry in sitting_events if entry.name == f"Sitting{step}")
 
 
-def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:
-    """Yield a sitting's first lines: its title, chair, quorum, attendance and closed periods."""
+def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftParagraph]:
+    """Yield a sitting's first paragraphs: its title, chair, quorum, attendance and closed periods."""
     key, opened, at = sitting.id, events(account, sitting, "Opened"), sitting.opened_at or ""
     name = undated(sitting.title, to_local_time(at).date()) or wording.word("record.sitting")
     title = wording.block("sitting", title=name, day=wording.day(at))
-    yield DraftLine(key=f"sitting:{key}", text=title, events=opened, style=Style.CENTRED)
+    yield DraftParagraph(key=f"sitting:{key}", text=title, events=opened, style=Style.CENTRED)
     chair = account.polite_name(account.chairs.get(key), wording.language)
     needed = quorum_needed(sitting.total)
     text = wording.block("sitting_opened", hour=wording.hour(at), chair=chair)
-    yield DraftLine(key=f"opened:{key}", text=text, events=opened)
+    yield DraftParagraph(key=f"opened:{key}", text=text, events=opened)
     block = "quorum" if sitting.present >= needed else "no_quorum"
     text = wording.block(block, present=sitting.present, total=sitting.total, needed=needed)
-    yield DraftLine(key=f"quorum:{key}", text=text, events=opened, figures=True)
+    yield DraftParagraph(key=f"quorum:{key}", text=text, events=opened, figures=True)
     if (roll := account.rolls[key]).suspended:
         names = join_clauses(
             account.polite_name(person, wording.language) for person in roll.suspended
@@ -77,22 +77,22 @@ def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Itera
             "record.suspended_counted" if roll.suspended_in_total else "record.suspended_left_out"
         )
         text = wording.word(word, names=names)
-        yield DraftLine(key=f"suspended:{key}", text=text, events=opened, figures=True)
+        yield DraftParagraph(key=f"suspended:{key}", text=text, events=opened, figures=True)
     yield from _attendance(account, wording, sitting, opened)
     yield from _mandate_changes(account, wording, sitting, opened)
     for place, stretch in enumerate(sitting.private):
         hours = {"start": wording.hour(stretch.since), "end": "…"}
         hours |= {"end": wording.hour(stretch.until)} if stretch.until else {}
         block = "closed_apart" if account.part is Part.OPEN else "closed"
-        yield DraftLine(
+        yield DraftParagraph(
             key=f"closed:{key}:{place}", text=wording.block(block, **hours), events=opened
         )
 
 
 def _attendance(
     account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
-) -> Iterator[DraftLine]:
-    """Yield the lines that name everybody who was not simply present. The annex lists all."""
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs that name everybody who was not simply present. The annex lists all."""
     delegates = [key for key in account.people if key in account.rolls[sitting.id].delegates]
     sitting_events = (
         happening for happening in account.happenings if happening.sitting == sitting.id
@@ -124,7 +124,9 @@ def _attendance(
     for kind, names in (*named.items(), ("unknown", missing)):
         if names:
             text = wording.block(f"attendance_{kind}", count=len(names), names=join_clauses(names))
-            yield DraftLine(key=f"{kind}:{sitting.id}", text=text, events=entered, figures=True)
+            yield DraftParagraph(
+                key=f"{kind}:{sitting.id}", text=text, events=entered, figures=True
+            )
 
 
 def _attendee(
@@ -139,8 +141,8 @@ def _attendee(
 
 def _mandate_changes(
     account: Account, wording: Wording, sitting: SittingRecord, opened: tuple[int, ...]
-) -> Iterator[DraftLine]:
-    """Yield a line for each change of mandate, with the new total of delegates.
+) -> Iterator[DraftParagraph]:
+    """Yield a paragraph for each change of mandate, with the new total of delegates.
 
     The time of a change that was made in private is left out.
     """
@@ -152,16 +154,16 @@ def _mandate_changes(
             when = {"hour": wording.hour(event.at), "day": wording.day(event.at)}
             text = wording.word("record.mandate_from", change=text, **when)
             events = (*opened, change.number)
-        yield DraftLine(key=f"mandate:{change.number}", text=text, events=events, figures=True)
+        yield DraftParagraph(key=f"mandate:{change.number}", text=text, events=events, figures=True)
 
 
-def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
-    """Yield the lines on losses of data, breaks, reopened items and handovers outside votes."""
-    yield from loss_lines(account, wording)
+def interruptions(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs on losses of data, breaks, reopened items and handovers outside votes."""
+    yield from loss_paragraphs(account, wording)
     for entry in account.happenings:
         if block := BREAKS.get(entry.name):
             text = wording.block(block, hour=wording.hour(entry.at))
-            yield DraftLine(
+            yield DraftParagraph(
                 key=f"break:{entry.number}", text=text, events=(entry.number,), item=entry.item
             )
     for number, reason in account.reopenings.items():
@@ -169,7 +171,7 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
         named = {"hour": wording.hour(entry.at), "place": account.places[entry.item]}
         why = sentence(reason or wording.word("record.no_reason"))
         text = wording.block("item_reopened", reason=why, **named)
-        yield DraftLine(key=f"reopened:{number}", text=text, events=(number,), item=entry.item)
+        yield DraftParagraph(key=f"reopened:{number}", text=text, events=(number,), item=entry.item)
     in_votes = {
         number
         for vote in account.votes
@@ -177,12 +179,12 @@ def interruptions(account: Account, wording: Wording) -> Iterator[DraftLine]:
     }
     for number in visible_handovers(account):
         if number not in in_votes:
-            yield handover_line(account, wording, number)
+            yield handover_paragraph(account, wording, number)
 
 
-def closing(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftLine]:
+def closing(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftParagraph]:
     if sitting.closed_at:
         text = wording.block("sitting_closed", hour=wording.hour(sitting.closed_at))
-        yield DraftLine(
+        yield DraftParagraph(
             key=f"ended:{sitting.id}", text=text, events=events(account, sitting, "Closed")
         )

@@ -1,4 +1,4 @@
-"""The lines of amendments and votes: counts, percentages and what came of them.
+"""The paragraphs of amendments and votes: counts, percentages and what came of them.
 
 `frozen` has the numbers of delegates as they were fixed when the vote opened.
 """
@@ -12,27 +12,27 @@ from hub.meeting.rules.thresholds import percent as share
 from hub.meeting.votes.votes import OVER
 from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.boxes import box_lines
+from office.decisions.record.drafting.boxes import box_paragraphs
 from office.decisions.record.drafting.lines import (
-    DraftLine,
+    DraftParagraph,
     Wording,
     as_clause,
     join_clauses,
     sentence,
 )
 from office.decisions.record.drafting.repeats import (
-    annulment_lines,
-    halt_lines,
-    repeat_lines,
+    annulment_paragraphs,
+    halt_paragraphs,
+    repeat_paragraphs,
     status_note,
 )
-from office.decisions.record.drafting.sheets import count_texts, list_lines
+from office.decisions.record.drafting.sheets import count_texts, list_paragraphs
 from office.kit.rendering import format_percent
 from office.kit.text import capfirst
 from office.text.official.citations import format_citation
 
 
-def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
+def lines(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
     for amendment in account.amendments:
         block = "amendment_withdrawn" if amendment.outcome is Outcome.WITHDRAWN else "amendment"
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""
@@ -40,24 +40,24 @@ def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:
             block, who=amendment.proposer, place=place, words=sentence(amendment.text)
         )
         key = f"amendment:{amendment.id}"
-        yield DraftLine(key=key, text=text, events=(int(amendment.id),), item=amendment.item)
+        yield DraftParagraph(key=key, text=text, events=(int(amendment.id),), item=amendment.item)
     for vote in account.export.votes:
         steps = [entry for entry in account.steps_of[vote.id] if entry.name != "VotePrepared"]
         opened = next(entry for entry in steps if entry.name == "VoteOpened")
         events = tuple(entry.number for entry in steps if entry.number >= opened.number)
-        line = DraftLine(
+        paragraph = DraftParagraph(
             key=f"vote:{vote.id}", text="", events=events, item=opened.item, figures=True
         )
-        yield from vote_lines(account, wording, vote, line)
+        yield from vote_paragraphs(account, wording, vote, paragraph)
         if vote.stage in OVER:
-            yield from box_lines(account, wording, vote, line)
-            yield from annulment_lines(account, wording, vote, line)
+            yield from box_paragraphs(account, wording, vote, paragraph)
+            yield from annulment_paragraphs(account, wording, vote, paragraph)
 
 
-def vote_lines(
-    account: Account, wording: Wording, vote: VoteRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the lines of one declared or annulled vote, as copies of `line`.
+def vote_paragraphs(
+    account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs of one declared or annulled vote, as copies of `paragraph`.
 
     No count stands in the minutes before the chair has declared it.
     """
@@ -70,32 +70,36 @@ def vote_lines(
     if vote.stage is VoteStage.ANNULLED:
         reason = wording.word("record.box_lost") if vote.box_lost else vote.reason
         text = wording.block("vote_annulled", reason=sentence(reason or "…"), **named)
-        yield replace(line, text=text)
+        yield replace(paragraph, text=text)
     elif vote.stage is VoteStage.DECLARED and vote.frozen:
         frozen = {"present": vote.frozen.present, "total": vote.frozen.total}
-        item = account.items.get(line.item)
+        item = account.items.get(paragraph.item)
         block = "vote_on_item" if item and item.title == title else "vote"
-        yield replace(line, text=wording.block(block, **named, **frozen))
+        yield replace(paragraph, text=wording.block(block, **named, **frozen))
     else:
         return
-    yield from repeat_lines(account, wording, vote, line)
+    yield from repeat_paragraphs(account, wording, vote, paragraph)
     if versions := join_clauses(_versions(account, wording, vote)):
         text = wording.word("record.voted_texts", texts=versions)
-        yield replace(line, key=f"version:{vote.id}", text=text)
+        yield replace(paragraph, key=f"version:{vote.id}", text=text)
     if amended := join_clauses(_amendments(account, wording, vote)):
         text = wording.word("record.voted_amendments", amendments=amended)
-        yield replace(line, key=f"amended:{vote.id}", text=text)
-    yield from halt_lines(account, wording, vote, line)
+        yield replace(paragraph, key=f"amended:{vote.id}", text=text)
+    yield from halt_paragraphs(account, wording, vote, paragraph)
     if vote.declared_at and vote.frozen:
-        yield from _result(account, wording, vote, vote.frozen, line)
+        yield from _result(account, wording, vote, vote.frozen, paragraph)
     else:
-        yield replace(line, key=f"undeclared:{vote.id}", text=wording.word("record.undeclared"))
-    yield from list_lines(account, wording, vote, line)
+        yield replace(
+            paragraph, key=f"undeclared:{vote.id}", text=wording.word("record.undeclared")
+        )
+    yield from list_paragraphs(account, wording, vote, paragraph)
     if posts := account.unconfirmed.get(vote.id):
         text = wording.word("record.unconfirmed_election", posts=", ".join(posts))
-        yield replace(line, key=f"unconfirmed:{vote.id}", text=text)
+        yield replace(paragraph, key=f"unconfirmed:{vote.id}", text=text)
     if vote.stage is VoteStage.DECLARED and (note := status_note(account, wording, vote)):
-        yield replace(line, key=f"replaced:{vote.id}", text=note, bold=(note.partition(". ")[0],))
+        yield replace(
+            paragraph, key=f"replaced:{vote.id}", text=note, bold=(note.partition(". ")[0],)
+        )
 
 
 def _versions(account: Account, wording: Wording, vote: VoteRecord) -> Iterator[str]:
@@ -115,18 +119,22 @@ def _amendments(account: Account, wording: Wording, vote: VoteRecord) -> Iterato
 
 
 def _result(
-    account: Account, wording: Wording, vote: VoteRecord, frozen: FrozenRecord, line: DraftLine
-) -> Iterator[DraftLine]:
-    """Yield the lines with a declared vote's counts and verdict, and the items that it decides."""
+    account: Account,
+    wording: Wording,
+    vote: VoteRecord,
+    frozen: FrozenRecord,
+    paragraph: DraftParagraph,
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs with a declared vote's counts and verdict, and the items that it decides."""
     if vote.stage is VoteStage.ANNULLED and (vote.sheet or not vote.tally):
         text = wording.word("record.secret_annulled", hour=wording.hour(vote.declared_at or ""))
-        yield replace(line, key=f"result:{vote.id}", text=text)
+        yield replace(paragraph, key=f"result:{vote.id}", text=text)
     elif vote.sheet:
         words = account.sheets[wording.language][vote.id]
         for place, text in enumerate(count_texts(wording, vote.sheet, words)):
-            yield replace(line, key=f"sheet:{vote.id}:{place}", text=text)
+            yield replace(paragraph, key=f"sheet:{vote.id}:{place}", text=text)
         if unreached := unreached_clauses(wording, vote):
-            yield replace(line, key=f"unreached:{vote.id}", text=sentence(capfirst(unreached)))
+            yield replace(paragraph, key=f"unreached:{vote.id}", text=sentence(capfirst(unreached)))
     elif vote.tally and vote.result:
         verdict = wording.block("adopted" if vote.result.passed else "rejected")
         if vote.status in (ResultStatus.ANNULLED, ResultStatus.REPLACED):
@@ -139,9 +147,9 @@ def _result(
         law = format_citation(vote.rule.citation, wording.language)
         rule = {"needed": vote.result.needed, "rule": law or vote.rule.name}
         text = wording.block("result", counts=counts, verdict=verdict, **rule)
-        yield replace(line, key=f"result:{vote.id}", text=text, bold=(verdict,))
+        yield replace(paragraph, key=f"result:{vote.id}", text=text, bold=(verdict,))
         items = [account.items[item] for item in account.voted_items.get(vote.id, ())]
-        if [item.id for item in items] not in ([], [line.item]):
+        if [item.id for item in items] not in ([], [paragraph.item]):
             titles = join_clauses(
                 f"{account.places[item.id]}. {as_clause(item.title)}" for item in items
             )
@@ -149,7 +157,7 @@ def _result(
                 text = wording.block("decides", items=titles)
             else:
                 text = wording.word("record.voted_list", items=titles)
-            yield replace(line, key=f"list:{vote.id}", text=text)
+            yield replace(paragraph, key=f"list:{vote.id}", text=text)
 
 
 def _counts(wording: Wording, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord) -> str:

@@ -163,8 +163,12 @@ def _paragraphs(
     speeches = [speech.id for speech in export.speeches if speech.room == room]
     line_keys = {f"{kind}:{speech}" for speech in speeches for kind in ("speech", "said")}
     line_keys |= {f"opinion:{request.id}" for request in export.requests if request.room == room}
-    lines = [line for line in floor.lines(account, WORDING, transcripts) if line.item == item]
-    spoken = [line.text for line in lines if line.key in line_keys]
+    paragraphs = [
+        paragraph
+        for paragraph in floor.lines(account, WORDING, transcripts)
+        if paragraph.item == item
+    ]
+    spoken = [paragraph.text for paragraph in paragraphs if paragraph.key in line_keys]
     yield say("group_minutes.paper_opinions")
     yield from spoken or [say("group_minutes.paper_no_speeches")]
 

@@ -41,7 +41,7 @@ class DateProvision(Struct, frozen=True, omit_defaults=True):
     day: date | None = None  # only in a rewording; the register has an act's own days
 
     @property
-    def subject(self) -> tuple[str, object]:
+    def target(self) -> tuple[str, object]:
         """What the provision dates: the first or last day, and of which places or part."""
         return self.kind, self.places or self.part
 
@@ -159,12 +159,12 @@ def _redatings(
             yield from _unlocated(relation, provisions)
             continue
         here = [provision for provision in provisions if _stands_at(provision, at, relation)]
-        elsewhere = {provision.subject for provision in provisions if provision not in here}
+        elsewhere = {provision.target for provision in provisions if provision not in here}
         for new in rewording.dates:
-            is_clear = new.subject not in elsewhere
+            is_clear = new.target not in elsewhere
             yield Redating(at, new.kind, new.part, new.places, new.day, is_clear=is_clear)
-        given = {provision.subject for provision in rewording.dates}
-        for old in (provision for provision in here if provision.subject not in given):
+        given = {provision.target for provision in rewording.dates}
+        for old in (provision for provision in here if provision.target not in given):
             yield from _taken_away(relation, rewording, old)
         if relation.kind == AMENDS and not rewording.is_read:
             dated = (
@@ -219,10 +219,10 @@ def _as_typed(relation: Relation, read: tuple[Redating, ...]) -> tuple[Redating,
     """
     if relation.redates in ("", KEEPS_DATES):
         return () if relation.redates else read
-    subjects = {
+    targets = {
         (redating.part, redating.places) for redating in read if redating.kind == relation.redates
     }
-    part, places = subjects.pop() if len(subjects) == 1 else ("", ())
+    part, places = targets.pop() if len(targets) == 1 else ("", ())
     typed = Redating(WHOLE, relation.redates, part, places, relation.new_day or date.max)
     others = (
         redating

@@ -51,7 +51,9 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
     adopted = adoption(account)
     since = adopted.number if adopted else account.export.head.number
     if papers := load_history(connection, account.session).standing:
-        since = max(max(entry.line.events) for entry in submitted_entries(connection, papers[0].id))
+        since = max(
+            max(entry.paragraph.events) for entry in submitted_entries(connection, papers[0].id)
+        )
     if papers[1:]:  # whoever submitted a correction has seen this list
         seen = (
             happening.number
@@ -62,8 +64,12 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
     later = (happening for happening in account.happenings if happening.number > since)
     if not any(entry.vote or entry.name == "ItemReopened" for entry in later):
         return []
-    lines = draft(account, Wording(language))
-    return [line for line in lines if line.is_decision and line.events[0] > since]
+    paragraphs = draft(account, Wording(language))
+    return [
+        paragraph
+        for paragraph in paragraphs
+        if paragraph.is_decision and paragraph.events[0] > since
+    ]
 
 
 def _time(happening: Happening) -> float:
@@ -87,9 +93,9 @@ def warnings_of(connection: Connection, minutes: Minutes) -> dict[str, object]:
 
 def notify_secretaries(tx: Change, account: Account) -> None:
     """Tell the secretaries of decisions that adopted or submitted minutes lack, once for each."""
-    if not (lines := later_decisions(tx.connection, account, "vi")):
+    if not (paragraphs := later_decisions(tx.connection, account, "vi")):
         return
-    link = f"{OPEN.format(session=account.session)}?line={lines[-1].key}"
+    link = f"{OPEN.format(session=account.session)}?line={paragraphs[-1].key}"
     for person in (entry.id for entry in account.export.people if Role.SECRETARY in entry.roles):
         sent = select(notice.c.id).filter_by(person=person, key=NOTICE, link=link)
         if not tx.connection.scalar(sent):

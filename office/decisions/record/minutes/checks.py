@@ -21,34 +21,42 @@ from office.text.official.document import Paragraph, Style
 
 _QUOTED = re.compile(r"“[^“”]*”")
 _VOID = (ResultStatus.ANNULLED, ResultStatus.REPLACED)
-_NAMING = ("vote:", "list:", "amended:")  # the keys of lines that say what was voted on
+_NAMING = ("vote:", "list:", "amended:")  # the keys of paragraphs that say what was voted on
 _OF_VOTE = (*_NAMING, "result:", "sheet:", "replaced:", "annulled:", "version:")
 
 
 class JournalCheck:
-    """What the journal says of each item's votes, and where those stand among the lines."""
+    """What the journal says of each item's votes, and where those stand among the paragraphs."""
 
     def __init__(self, account: Account, entries: Sequence[Entry]) -> None:
-        lines = [entry.line for entry in entries]
-        votes = {line.key.removeprefix("vote:"): line.item for line in lines if _opens_vote(line)}
-        # The key "" stands for the lines outside any item, which may speak of every vote.
+        paragraphs = [entry.paragraph for entry in entries]
+        votes = {
+            paragraph.key.removeprefix("vote:"): paragraph.item
+            for paragraph in paragraphs
+            if _opens_vote(paragraph)
+        }
+        # The key "" stands for the paragraphs outside any item, which may speak of every vote.
         self._verdicts: dict[str, set[Claim]] = defaultdict(set)
         for vote, item in votes.items():
             for about in ("", item, *account.voted_items.get(vote, ())):
                 self._verdicts[about] |= _verdicts_of(account, vote)
-        last = {line.item: at for at, line in enumerate(lines) if _opens_vote(line)}
+        last = {
+            paragraph.item: at for at, paragraph in enumerate(paragraphs) if _opens_vote(paragraph)
+        }
         self._before_vote = {
-            line.key for at, line in enumerate(lines) if at < last.get(line.item, 0)
+            paragraph.key
+            for at, paragraph in enumerate(paragraphs)
+            if at < last.get(paragraph.item, 0)
         }
 
     def refusal(self, entry: Entry | None, place: DraftLine, new: Paragraph) -> Finding | None:
-        """Return why a line cannot read so. Without `entry`, it is a new one below `place`."""
+        """Return why a paragraph cannot read so. Without `entry`, it is a new one below `place`."""
         if entry and changes_counts(entry, new.text):
             return Finding.COUNTS_FIXED
         if self._renames(entry, place, new):
             return Finding.TITLE_FIXED
         added = claims_in(new.text) - claims_in(_drafted(entry))
-        is_kept = entry is not None and (entry.counted or entry.line).figures
+        is_kept = entry is not None and (entry.counted or entry.paragraph).figures
         if not is_kept and any(self._contradicts(claim, place.item) for claim, _ in added):
             return Finding.COUNT_ADDED
         return None
@@ -56,7 +64,7 @@ class JournalCheck:
     def _renames(self, entry: Entry | None, place: DraftLine, new: Paragraph) -> bool:
         """Return whether a vote would read as one on something else."""
         was, is_voted = _drafted(entry), place.item in self._verdicts
-        key = entry.line.key if entry else ""
+        key = entry.paragraph.key if entry else ""
         if key.startswith(_NAMING) or (key.startswith("item:") and is_voted):
             return keys_of(was) != keys_of(new.text)
         if key.startswith(_OF_VOTE):
@@ -76,12 +84,12 @@ class JournalCheck:
 
     def marked(self, entries: Sequence[Entry]) -> list[Entry]:
         """Return the entries, each pending one with what was found in its edit."""
-        shown = [entry.line for entry in entries if entry.line.text]
+        shown = [entry.paragraph for entry in entries if entry.paragraph.text]
         beside_vote = {
-            line.key
+            paragraph.key
             for pair in pairwise(shown)
-            if any(line.key.startswith(_OF_VOTE) for line in pair)
-            for line in pair
+            if any(paragraph.key.startswith(_OF_VOTE) for paragraph in pair)
+            for paragraph in pair
         }
         return [
             replace(entry, finding=self._finding(entry, beside_vote)) if entry.pending else entry
@@ -90,20 +98,22 @@ class JournalCheck:
 
     def _finding(self, entry: Entry, beside_vote: Container[str]) -> Finding | None:
         """Return why a stored edit is refused or must be confirmed, if it is or must."""
-        line, was = entry.line, _drafted(entry)
-        if refusal := self.refusal(entry, line, line.paragraph):
+        paragraph, was = entry.paragraph, _drafted(entry)
+        if refusal := self.refusal(entry, paragraph, paragraph.block):
             return refusal
-        if not line.text or (keys_of(was) == keys_of(line.text) and not line.inset):
+        if not paragraph.text or (keys_of(was) == keys_of(paragraph.text) and not paragraph.inset):
             return None
-        # Whatever its words, a line at a vote, or a new title above one, is read as part of it.
-        is_shaped = line.inset or line.style is not Style.BODY or NUMBERING.match(line.text)
-        at_vote = line.key in beside_vote or (is_shaped and line.key in self._before_vote)
-        may_count = line.figures or at_vote or cues_in(line.text) - cues_in(was)
+        # Whatever its words, a paragraph at a vote, or a new title above one, is read as part of it.
+        is_shaped = (
+            paragraph.inset or paragraph.style is not Style.BODY or NUMBERING.match(paragraph.text)
+        )
+        at_vote = paragraph.key in beside_vote or (is_shaped and paragraph.key in self._before_vote)
+        may_count = paragraph.figures or at_vote or cues_in(paragraph.text) - cues_in(was)
         return Finding.UNCOMPARED if may_count else None
 
 
-def _opens_vote(line: DraftLine) -> bool:
-    return line.key.startswith("vote:")
+def _opens_vote(paragraph: DraftLine) -> bool:
+    return paragraph.key.startswith("vote:")
 
 
 def _verdicts_of(account: Account, vote: str) -> set[Claim]:
@@ -117,12 +127,12 @@ def _verdicts_of(account: Account, vote: str) -> set[Claim]:
 
 
 def _drafted(entry: Entry | None) -> str:
-    """Return a line's words before anybody edited it; nothing for a new line."""
+    """Return a paragraph's words before anybody edited it; nothing for a new paragraph."""
     if entry is None:
         return ""
     return entry.counted.text if entry.counted else entry.source
 
 
 def _titles_in(words: str) -> list[list[str]]:
-    """Return the words of each title that a line quotes."""
+    """Return the words of each title that a paragraph quotes."""
     return [keys_of(title) for title in _QUOTED.findall(words)]

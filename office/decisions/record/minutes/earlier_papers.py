@@ -64,27 +64,29 @@ def _states_reason(
     if not account.personal_reasons:
         return False
     try:
-        lines = _lines_of(office, settings, paper)
+        paragraphs = _texts_of(office, settings, paper)
     except UserError, OSError:
         return True
-    return lines is None or any(states_any(line, account.personal_reasons) for line in lines)
+    return paragraphs is None or any(
+        states_any(paragraph, account.personal_reasons) for paragraph in paragraphs
+    )
 
 
-def _lines_of(office: Engine, settings: Settings, paper: OutgoingPaper) -> list[str] | None:
-    """Return the lines that a paper may have, or None if they are unknown."""
+def _texts_of(office: Engine, settings: Settings, paper: OutgoingPaper) -> list[str] | None:
+    """Return the paragraphs that a paper may have, or None if they are unknown."""
     if paper.docx:
         body, whole = read_draft(read_stored_file(settings, paper.docx))
         return words_of([*body, *whole]).splitlines()
     kind, _, key = paper.subject.partition(":")
     if kind != "extract":
         return None
-    # An extract has only a PDF. It quotes the lines on its item, from the minutes that it names.
+    # An extract has only a PDF. It quotes the paragraphs on its item, from the minutes that it names.
     item, _, quoted = key.partition(":")[2].rsplit(":", 2)
     with office.connect() as connection:
         if not has_edition(connection, minutes := int(quoted.partition("+")[0])):
             return None
         entries = submitted_entries(connection, minutes)
-    return [entry.line.text for entry in entries if entry.line.item == item]
+    return [entry.paragraph.text for entry in entries if entry.paragraph.item == item]
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:

@@ -1,4 +1,4 @@
-"""The lines and files of the minutes, for the command line, the archive and extracts."""
+"""The paragraphs and files of the minutes, for the command paragraph, the archive and extracts."""
 
 from msgspec.structs import replace
 from sqlalchemy import Engine
@@ -9,7 +9,7 @@ from hub.settings import Settings
 from office.decisions.record.account import Account
 from office.decisions.record.drafting import DraftLine
 from office.decisions.record.loader import account_in
-from office.decisions.record.masked_reasons import masked_line
+from office.decisions.record.masked_reasons import masked_paragraph
 from office.decisions.record.minutes import paper
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.queries import load_history, load_settings, minutes_of
@@ -22,10 +22,10 @@ from office.text.privacy.private_details import mask_private
 NAME = "bien-ban"
 
 
-def final_lines(
+def final_paragraphs(
     settings: Settings, office: Engine, session: int, account: Account
 ) -> list[DraftLine]:
-    """Return the lines with the manual edits, and with the corrections that are issued."""
+    """Return the paragraphs with the manual edits, and with the corrections that are issued."""
     with office.connect() as connection:
         return lines_of(minutes_of(connection, account, settings.language).valid)
 
@@ -88,13 +88,14 @@ def _unsigned(
     *,
     masks: bool = False,
 ) -> dict[str, bytes]:
-    """Return the files of the lines in effect and the annexes, with a mark on each page."""
+    """Return the files of the paragraphs in effect and the annexes, with a mark on each page."""
     language, now = settings.language, machine_time()
     with office.connect() as connection:
         minutes = minutes_of(connection, account, language)
         recipients = load_settings(connection, language).recipients
     entries = [
-        replace(entry, line=masked_line(entry.line)) if masks else entry for entry in minutes.valid
+        replace(entry, paragraph=masked_paragraph(entry.paragraph)) if masks else entry
+        for entry in minutes.valid
     ]
     official = paper.official_of(minutes, entries, recipients, now)
     official = replace(official, mark=" · ".join(filter(None, (mark, official.mark))))

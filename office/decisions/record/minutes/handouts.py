@@ -1,7 +1,7 @@
 """Remembers fingerprints of each exported DOCX, to recognise an upload that lacks its origin.
 
 The origin is the note inside a DOCX that says which paper it was exported from. A mark is the
-fingerprint of one line (paragraph).
+fingerprint of one paragraph.
 """
 
 from collections.abc import Sequence
@@ -12,7 +12,7 @@ from sqlalchemy import Connection, Engine, select
 from db.engine import write
 from hub.errors import UserError
 from office.decisions.record.account import Account
-from office.decisions.record.minutes.rules import fingerprint_line
+from office.decisions.record.minutes.rules import fingerprint_paragraph
 from office.decisions.record.minutes.tables import handouts
 from office.kit.fingerprints import fingerprint_of
 from office.text.official.document import Official, Paragraph
@@ -21,10 +21,10 @@ KEPT = 200  # notes a session
 
 
 def record_export(office: Engine, account: Account, paper: Official, now: int) -> Official:
-    """Store the fingerprints of a paper's lines, and return it with keys that lead to them."""
+    """Store the fingerprints of a paper's paragraphs, and return it with keys that lead to them."""
     paragraphs = [block for block in paper.blocks if isinstance(block, Paragraph)]
     identity = {"session": account.session, "part": account.part}
-    marks = [(paragraph.key, fingerprint_line(paragraph)) for paragraph in paragraphs]
+    marks = [(paragraph.key, fingerprint_paragraph(paragraph)) for paragraph in paragraphs]
     id = fingerprint_of((identity, marks))[:10]
     newest = select(handouts.c.id).filter_by(**identity).order_by(handouts.c.at.desc()).limit(KEPT)
     with write(office) as connection:
@@ -36,7 +36,7 @@ def record_export(office: Engine, account: Account, paper: Official, now: int) -
 
 
 def marks_of(connection: Connection, account: Account, id: str) -> list[str]:
-    """Return the fingerprints of an exported file's lines, or refuse another paper's file."""
+    """Return the fingerprints of an exported file's paragraphs, or refuse another paper's file."""
     query = select(handouts.c.marks).filter_by(id=id, session=account.session, part=account.part)
     if (marks := connection.scalar(query)) is None:
         raise UserError("paperwork.file_foreign")
@@ -44,11 +44,11 @@ def marks_of(connection: Connection, account: Account, id: str) -> list[str]:
 
 
 def require_own(connection: Connection, account: Account, paragraphs: Sequence[Paragraph]) -> None:
-    """Refuse a file without keys unless a third of its lines were exported from these minutes.
+    """Refuse a file without keys unless a third of its paragraphs were exported from these minutes.
 
     Both parts are compared, so a file of the closed sittings never passes for the open one.
     """
-    uploaded, best, part = set(map(fingerprint_line, paragraphs)), 0.0, ""
+    uploaded, best, part = set(map(fingerprint_paragraph, paragraphs)), 0.0, ""
     query = select(handouts).filter_by(session=account.session).order_by(handouts.c.at)
     for row in connection.execute(query):
         exported = {entry[1] for entry in row.marks}

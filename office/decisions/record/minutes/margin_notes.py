@@ -1,4 +1,4 @@
-"""What stands beside a line: its events in plain words, and what was edited in it."""
+"""What stands beside a paragraph: its events in plain words, and what was edited in it."""
 
 from functools import partial
 from typing import NamedTuple
@@ -11,41 +11,41 @@ from office.decisions.record.minutes.rules import Entry
 from office.kit.formats import format_duration
 from office.papers.paperwork.drawing import marked_runs
 
-AROUND = 20  # events shown before and after a line's own
+AROUND = 20  # events shown before and after a paragraph's own
 
 
 class Moment(NamedTuple):
     number: int
     hour: str
     words: str
-    own: bool  # the chosen line rests on it
+    own: bool  # the chosen paragraph rests on it
 
 
 class Journal(NamedTuple):
-    """The events listed beside a line, and how many its item or sitting has in all."""
+    """The events listed beside a paragraph, and how many its item or sitting has in all."""
 
     moments: list[Moment]
     total: int
 
 
-def pieces(entry: Entry) -> list[tuple[str, list[str]]]:
-    """Split a line into stretches, each with its tags: "ins", "del", "b", "i", "u"."""
-    if entry.hand and not entry.line.text:
+def tagged_runs(entry: Entry) -> list[tuple[str, list[str]]]:
+    """Split a paragraph into stretches, each with its tags: "ins", "del", "b", "i", "u"."""
+    if entry.hand and not entry.paragraph.text:
         return [(entry.source, ["del"])]
-    return marked_runs(entry.source if entry.hand else entry.line.text, entry.line.paragraph)
+    return marked_runs(entry.source if entry.hand else entry.paragraph.text, entry.paragraph.block)
 
 
-def journal_of(account: Account, line: DraftLine, language: str) -> Journal:
-    """Return the events of a line's item, or of its sitting, near those that the line rests on."""
-    first, line_events = account.by_number.get(line.events[0]), set(line.events)
-    place = (line.item, "" if line.item or not first else first.sitting)
+def journal_of(account: Account, paragraph: DraftLine, language: str) -> Journal:
+    """Return the events of a paragraph's item, or of its sitting, near those that the paragraph rests on."""
+    first, line_events = account.by_number.get(paragraph.events[0]), set(paragraph.events)
+    place = (paragraph.item, "" if paragraph.item or not first else first.sitting)
     related = [
         happening
         for happening in account.happenings
         if happening.number in line_events
         or (happening.item, "" if happening.item else happening.sitting) == place
     ]
-    at = next((at for at, entry in enumerate(related) if entry.number == line.events[0]), 0)
+    at = next((at for at, entry in enumerate(related) if entry.number == paragraph.events[0]), 0)
     near = {entry.number for entry in related[max(0, at - AROUND) : at + AROUND]} | line_events
     moments = [
         Moment(

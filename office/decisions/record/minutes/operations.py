@@ -1,6 +1,6 @@
-"""Changes, inserts and deletes lines, each with its reason, and takes such an edit back.
+"""Changes, inserts and deletes paragraphs, each with its reason, and takes such an edit back.
 
-`seen` is the fingerprint of the line as the editor saw it. A row whose `holds` is false is an edit
+`seen` is the fingerprint of the paragraph as the editor saw it. A row whose `holds` is false is an edit
 that was taken back.
 """
 
@@ -15,7 +15,7 @@ from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.queries import Minutes
 from office.decisions.record.minutes.rules import (
     Entry,
-    fingerprint_line,
+    fingerprint_paragraph,
     normalize_paragraph,
     tidy,
 )
@@ -24,11 +24,11 @@ from office.kit.changes import Change
 from office.sessions.documents.tables import paper_items
 from office.text.official.document import Paragraph
 
-LINE_LETTERS, REASON_LETTERS = 100_000, 500
+LONGEST_PARAGRAPH, REASON_LETTERS = 100_000, 500
 
 
 class LineEdit(Struct, frozen=True):
-    """A requested edit of a line. `after` is given for a new line, `seen` for an old one."""
+    """A requested edit of a paragraph. `after` is given for a new paragraph, `seen` for an old one."""
 
     key: str
     paragraph: Paragraph
@@ -36,21 +36,21 @@ class LineEdit(Struct, frozen=True):
     after: str = ""
 
 
-def save_edits(tx: Change, minutes: Minutes, line_edits: Iterable[LineEdit], reason: str) -> None:
+def save_edits(tx: Change, minutes: Minutes, edits: Iterable[LineEdit], reason: str) -> None:
     """Store all the edits or none. `minutes` must have been read inside the same change."""
     _require_unlocked(tx, minutes)
     if not (reason := _within(tidy(reason), REASON_LETTERS)):
         raise UserError("minutes.reason_needed")
-    known = {element.line.key: element for element in minutes.entries}
-    places = {key: element.line for key, element in known.items()}
+    known = {element.paragraph.key: element for element in minutes.entries}
+    places = {key: element.paragraph for key, element in known.items()}
     check = JournalCheck(minutes.account, minutes.entries)
-    for edit in line_edits:
+    for edit in edits:
         entry, place = known.get(edit.key), places.get(edit.key) or places.get(edit.after)
         if place is None:
             raise UserError("minutes.line_gone")
         if place.item in minutes.account.secret:
             raise UserError("minutes.on_paper")
-        if entry and entry.seen not in (edit.seen, fingerprint_line(edit.paragraph)):
+        if entry and entry.seen not in (edit.seen, fingerprint_paragraph(edit.paragraph)):
             raise UserError("minutes.colleague")
         if finding := check.refusal(entry, place, normalize_paragraph(edit.paragraph)):
             raise UserError(finding.key)
@@ -61,7 +61,7 @@ def save_edits(tx: Change, minutes: Minutes, line_edits: Iterable[LineEdit], rea
 def _position_columns(edit: LineEdit, entry: Entry | None, place: DraftLine) -> dict[str, object]:
     """Return the columns that say where an edit stands, and which text it replaces."""
     after = entry.hand.after if entry and entry.hand and entry.pending else edit.after
-    original = entry.source if entry and entry.pending else entry.line.text if entry else ""
+    original = entry.source if entry and entry.pending else entry.paragraph.text if entry else ""
     return {"after": after, "item": place.item, "event": place.events[0], "original": original}
 
 
@@ -70,18 +70,20 @@ def _store(
 ) -> None:
     """Insert or update the row of one edit.
 
-    An edit that restores the line's original text is stored as taken back.
+    An edit that restores the paragraph's original text is stored as taken back.
     """
     paragraph = normalize_paragraph(edit.paragraph)
-    base = next((element.line for element in minutes.base if element.line.key == edit.key), None)
+    base = next(
+        (element.paragraph for element in minutes.base if element.paragraph.key == edit.key), None
+    )
     holds = (
-        fingerprint_line(paragraph) != fingerprint_line(base.paragraph)
+        fingerprint_paragraph(paragraph) != fingerprint_paragraph(base.block)
         if base
         else bool(paragraph.text)
     )
     if not (holds or (entry and entry.pending)):
         raise UserError("minutes.unchanged" if entry else "minutes.text_needed")
-    words = {"text": _within(paragraph.text, LINE_LETTERS), "bold": list(paragraph.bold)}
+    words = {"text": _within(paragraph.text, LONGEST_PARAGRAPH), "bold": list(paragraph.bold)}
     words |= {"runs": to_builtins(paragraph.runs), "inset": to_builtins(paragraph.inset)}
     values |= words | {
         "style": paragraph.style,
@@ -89,7 +91,7 @@ def _store(
         "at": tx.now,
         "holds": holds,
     }
-    identity = _line_key(minutes, edit.key)
+    identity = _edit_key(minutes, edit.key)
     if id := tx.connection.scalar(select(edits.c.id).filter_by(**identity)):
         tx.update(edits, id, **values)
     else:
@@ -97,17 +99,21 @@ def _store(
 
 
 def take_back(tx: Change, minutes: Minutes, key: str, seen: str) -> None:
-    """Take back the pending edit of a line, unless a colleague has changed it since `seen`."""
+    """Take back the pending edit of a paragraph, unless a colleague has changed it since `seen`."""
     _require_unlocked(tx, minutes)
     entry = next(
-        (element for element in minutes.entries if element.line.key == key and element.pending),
+        (
+            element
+            for element in minutes.entries
+            if element.paragraph.key == key and element.pending
+        ),
         None,
     )
     if entry is None:
         return  # pressed twice, or a colleague was quicker
     if entry.seen != seen:
         raise UserError("minutes.colleague")
-    id = tx.connection.execute(select(edits.c.id).filter_by(**_line_key(minutes, key))).scalar_one()
+    id = tx.connection.execute(select(edits.c.id).filter_by(**_edit_key(minutes, key))).scalar_one()
     tx.update(edits, id, holds=False)
 
 
@@ -125,7 +131,7 @@ def _require_unlocked(tx: Change, minutes: Minutes) -> None:
         raise UserError("minutes.locked")
 
 
-def _line_key(minutes: Minutes, key: str) -> dict[str, object]:
+def _edit_key(minutes: Minutes, key: str) -> dict[str, object]:
     return {"session": minutes.account.session, "layer": minutes.layer, "key": key}
 
 

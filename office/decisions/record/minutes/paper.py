@@ -65,7 +65,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         title=t("minutes.of_closed", session=session) if minutes.closed else session,
         council=export.session.council,
         place=place_of(export.session.council),
-        blocks=tuple(line.paragraph for line in lines_of(entries)),
+        blocks=tuple(paragraph.block for paragraph in lines_of(entries)),
         signers=choose_signers(places_of(minutes), {}),
         recipients=() if minutes.closed else recipients_in(recipients),
         mark=export.mark,
@@ -93,8 +93,8 @@ def with_annexes(paper: Official, account: Account, language: str) -> Official:
     annexes = list(annexes_of(account, language))
     if annexes:  # there are none before the first sitting
         code = " ".join(wrap(account.export.head.digest, 8))
-        line = Paragraph(text(language, "minutes.check_code", code=code), Style.BASIS)
-        annexes[-1] = replace(annexes[-1], blocks=(*annexes[-1].blocks, line))
+        paragraph = Paragraph(text(language, "minutes.check_code", code=code), Style.BASIS)
+        annexes[-1] = replace(annexes[-1], blocks=(*annexes[-1].blocks, paragraph))
     return replace(paper, annexes=tuple(annexes))
 
 
@@ -118,15 +118,17 @@ def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
     """Yield the paragraphs that state each pending edit: where, what and why."""
     t, count, heading, before = partial(text, minutes.language), 0, "", ""
     for entry in minutes.entries:
-        if entry.line.style is not Style.BODY and entry.source:
+        if entry.paragraph.style is not Style.BODY and entry.source:
             heading = entry.source
         if entry.hand and entry.pending:
             count += 1
-            how = "inserted" if not entry.source else "changed" if entry.line.text else "deleted"
-            words = {"was": entry.source, "now": entry.line.text, "before": before}
+            how = (
+                "inserted" if not entry.source else "changed" if entry.paragraph.text else "deleted"
+            )
+            words = {"was": entry.source, "now": entry.paragraph.text, "before": before}
             yield Paragraph(t("minutes.correction_at", count=count, at=heading), Style.HEADING)
             yield Paragraph(t(f"minutes.correction_{how}", **words))
-            if entry.line.inset or entry.line.runs:
-                yield replace(entry.line.paragraph, key="")
+            if entry.paragraph.inset or entry.paragraph.runs:
+                yield replace(entry.paragraph.block, key="")
             yield Paragraph(t("minutes.correction_reason", reason=entry.hand.reason))
-        before = entry.line.text or before
+        before = entry.paragraph.text or before

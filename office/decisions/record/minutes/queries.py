@@ -106,7 +106,7 @@ class Minutes(Struct, frozen=True):
 
     @property
     def valid(self) -> list[Entry]:
-        """The lines that are in effect. A correction counts only once it is issued."""
+        """The paragraphs that are in effect. A correction counts only once it is issued."""
         return self.base if self.course.issued else self.entries
 
 
@@ -119,9 +119,9 @@ def load_history(connection: Connection, session: int) -> PaperHistory:
 
 
 def minutes_of(connection: Connection, account: Account, language: str) -> Minutes:
-    """Load the minutes: the issued or drafted lines, with the pending edits applied.
+    """Load the minutes: the issued or drafted paragraphs, with the pending edits applied.
 
-    No line states a personal reason, whatever was stored.
+    No paragraph states a personal reason, whatever was stored.
     """
     closed = account.part is Part.WHOLE
     course = PaperHistory(account.session) if closed else load_history(connection, account.session)
@@ -143,7 +143,7 @@ def minutes_of(connection: Connection, account: Account, language: str) -> Minut
 
 
 def has_edition(connection: Connection, paper: int) -> bool:
-    """Return whether a paper's lines are stored, which they are if it was drafted here."""
+    """Return whether a paper's paragraphs are stored, which they are if it was drafted here."""
     return connection.scalar(select(editions.c.paper).filter_by(paper=paper)) is not None
 
 
@@ -153,19 +153,19 @@ def submitted_entries(connection: Connection, paper: int) -> list[Entry]:
 
 
 def _drafted(connection: Connection, account: Account, language: str) -> list[Entry]:
-    """Return the lines as the journal and the transcripts give them, without any edit."""
-    lines = draft(
+    """Return the paragraphs as the journal and the transcripts give them, without any edit."""
+    paragraphs = draft(
         account, wording_of(connection, language), speech_texts(connection, account.session)
     )
     if account.part is Part.WHOLE:
-        lines = list(of_closed_sittings(account, lines))
-    return [Entry(line, line.text) for line in lines]
+        paragraphs = list(of_closed_sittings(account, paragraphs))
+    return [Entry(paragraph, paragraph.text) for paragraph in paragraphs]
 
 
 def _load_edits(connection: Connection, account: Account, layer: str) -> list[ManualEdit]:
     """Return a layer's manual edits, the oldest first, except those on secret items.
 
-    A line that was inserted below one that was taken back moves up.
+    A paragraph that was inserted below one that was taken back moves up.
     """
     query = select(edits).filter_by(session=account.session, layer=layer).order_by(edits.c.id)
     manual_edits, gone = [], dict[str, str]()

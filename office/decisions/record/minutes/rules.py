@@ -1,4 +1,4 @@
-"""Applies manual edits to the drafted lines, and finds those that somebody should look at.
+"""Applies manual edits to the drafted paragraphs, and finds those that somebody should look at.
 
 Its figures are the counts that it takes from there, and its verdict says whether a vote passed;
 edits must change neither.
@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum, auto
 
-from msgspec import Struct
+from msgspec import Struct, field
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
@@ -41,7 +41,7 @@ class Finding(StrEnum):
 
 
 class ManualEdit(Struct, frozen=True, kw_only=True):
-    """A line as somebody changed, inserted or deleted it. `original` is the text they saw."""
+    """A paragraph as somebody changed, inserted or deleted it. `original` is the text they saw."""
 
     key: str
     after: str
@@ -59,12 +59,12 @@ class ManualEdit(Struct, frozen=True, kw_only=True):
 
 
 class Entry(Struct, frozen=True):
-    """A line as it reads now; without text if it is deleted.
+    """A paragraph as it reads now; without text if it is deleted.
 
     `hand` is its manual edit, if any, and `source` its text without that edit.
     """
 
-    line: DraftLine
+    paragraph: DraftLine = field(name="line")
     source: str
     hand: ManualEdit | None = None
     settled: bool = False  # the edit is part of a paper that is issued
@@ -74,7 +74,7 @@ class Entry(Struct, frozen=True):
     @property
     def differs(self) -> bool:
         """Whether its figures or its verdict are not the journal's."""
-        return self.counted is not None and changes_counts(self, self.line.text)
+        return self.counted is not None and changes_counts(self, self.paragraph.text)
 
     @property
     def pending(self) -> bool:
@@ -90,7 +90,7 @@ class Entry(Struct, frozen=True):
     def warning(self) -> str:
         """Why somebody should look at its edit, as the end of a catalogue key; else empty.
 
-        "moved": the drafted text has changed since the edit. "lost": the drafted line is gone.
+        "moved": the drafted text has changed since the edit. "lost": the drafted paragraph is gone.
         "figures": the edit contradicts the journal. "uncompared": it may do so.
         """
         if self.hand is None or self.settled:
@@ -103,13 +103,13 @@ class Entry(Struct, frozen=True):
 
     @property
     def seen(self) -> str:
-        """The fingerprint that a form carries, to notice that the line has changed meanwhile."""
-        return fingerprint_line(self.line.paragraph)
+        """The fingerprint that a form carries, to notice that the paragraph has changed meanwhile."""
+        return fingerprint_paragraph(self.paragraph.block)
 
 
 def changes_counts(entry: Entry, words: str) -> bool:
-    """Return whether new words for a line would change its counts, verdict or people."""
-    counted = entry.counted or entry.line
+    """Return whether new words for a paragraph would change its counts, verdict or people."""
+    counted = entry.counted or entry.paragraph
     if not counted.figures:
         return False
     has_verdict = all(verdict in words for verdict in counted.bold)
@@ -132,7 +132,7 @@ def normalize_paragraph(paragraph: Paragraph) -> Paragraph:
     )
 
 
-def fingerprint_line(paragraph: Paragraph) -> str:
+def fingerprint_paragraph(paragraph: Paragraph) -> str:
     """Return the fingerprint of a normalized paragraph.
 
     A paragraph without formatted runs, a table or a picture is hashed in the older shape, so that
@@ -150,63 +150,69 @@ def fingerprint_line(paragraph: Paragraph) -> str:
 
 
 def lines_of(entries: Iterable[Entry]) -> list[DraftLine]:
-    return [entry.line for entry in entries if entry.line.text]
+    return [entry.paragraph for entry in entries if entry.paragraph.text]
 
 
 def fingerprint_minutes(entries: Iterable[Entry]) -> str:
-    """Return the fingerprint of all lines, which is what the secretary approves.
+    """Return the fingerprint of all paragraphs, which is what the secretary approves.
 
-    The journal's line is left out: its count grows with events that change no other line.
+    The journal's paragraph is left out: its count grows with events that change no other paragraph.
     """
-    return fingerprint_of([line.paragraph for line in lines_of(entries) if line.key != "journal"])
+    return fingerprint_of(
+        [paragraph.block for paragraph in lines_of(entries) if paragraph.key != "journal"]
+    )
 
 
 def apply_edits(base: Sequence[Entry], edits: Sequence[ManualEdit]) -> list[Entry]:
-    """Return the lines with these edits, which come oldest first. No edit is dropped."""
+    """Return the paragraphs with these edits, which come oldest first. No edit is dropped."""
     by_key, known = (
         {manual_edit.key: manual_edit for manual_edit in edits},
-        {entry.line.key for entry in base},
+        {entry.paragraph.key for entry in base},
     )
     below: dict[str, list[Entry]] = defaultdict(list)
     for edit in (manual_edit for manual_edit in edits if manual_edit.key not in known):
-        line = DraftLine(key=edit.key, text="", events=(edit.event,), item=edit.item)
+        paragraph = DraftLine(key=edit.key, text="", events=(edit.event,), item=edit.item)
         anchor = edit.after if edit.after in known else _nearest(base, edit)
-        below[anchor].append(_changed(Entry(line, ""), edit))
+        below[anchor].append(_changed(Entry(paragraph, ""), edit))
         known.add(edit.key)
-    waiting = [_changed(entry, by_key.get(entry.line.key)) for entry in reversed(base)]
+    waiting = [_changed(entry, by_key.get(entry.paragraph.key)) for entry in reversed(base)]
     entries = []
     while waiting:
         entries.append(waiting.pop())
-        waiting += below[entries[-1].line.key]  # the newest stands right below its line
-    return [entry for entry in entries if entry.line.text or entry.source]
+        waiting += below[entries[-1].paragraph.key]  # the newest stands right below its paragraph
+    return [entry for entry in entries if entry.paragraph.text or entry.source]
 
 
 def _nearest(base: Sequence[Entry], edit: ManualEdit) -> str:
-    """Return the key of the line after which to put an edit whose own line is gone."""
-    lines = [entry.line for entry in base]
-    earlier = [line for line in lines if line.events[0] <= edit.event]
-    return (
-        [draft_line for draft_line in earlier if draft_line.item == edit.item] or earlier or lines
-    )[-1].key
+    """Return the key of the paragraph after which to put an edit whose own paragraph is gone."""
+    paragraphs = [entry.paragraph for entry in base]
+    earlier = [paragraph for paragraph in paragraphs if paragraph.events[0] <= edit.event]
+    return ([drafted for drafted in earlier if drafted.item == edit.item] or earlier or paragraphs)[
+        -1
+    ].key
 
 
 def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
     if edit is None:
         return entry
-    was = entry.line
-    line = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
-    line = replace(line, runs=edit.runs, inset=edit.inset)
+    was = entry.paragraph
+    paragraph = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
+    paragraph = replace(paragraph, runs=edit.runs, inset=edit.inset)
     is_fixed = was.figures or was.key.startswith("item:")
     drafted = replace(was, text=entry.source) if is_fixed else None
-    return Entry(line, was.text, edit, counted=entry.counted or drafted)
+    return Entry(paragraph, was.text, edit, counted=entry.counted or drafted)
 
 
 def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
-    """Return the lines without these reasons. One that held any loses its formatting."""
+    """Return the paragraphs without these reasons. One that held any loses its formatting."""
 
-    def line_without(line: DraftLine) -> DraftLine:
-        words = without_reasons(line.text, reasons)
-        return line if words == line.text else replace(line, text=words, runs=(), inset=None)
+    def line_without(paragraph: DraftLine) -> DraftLine:
+        words = without_reasons(paragraph.text, reasons)
+        return (
+            paragraph
+            if words == paragraph.text
+            else replace(paragraph, text=words, runs=(), inset=None)
+        )
 
     def edit_without(edit: ManualEdit) -> ManualEdit:
         was, now = (without_reasons(words, reasons) for words in (edit.original, edit.text))
@@ -215,7 +221,7 @@ def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
     return [
         replace(
             entry,
-            line=line_without(entry.line),
+            paragraph=line_without(entry.paragraph),
             source=without_reasons(entry.source, reasons),
             hand=entry.hand and edit_without(entry.hand),
             counted=entry.counted and line_without(entry.counted),
@@ -224,13 +230,13 @@ def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
     ]
 
 
-def of_closed_sittings(account: Account, lines: Iterable[DraftLine]) -> Iterator[DraftLine]:
-    """Yield the lines, except those of sittings that were open throughout."""
+def of_closed_sittings(account: Account, paragraphs: Iterable[DraftLine]) -> Iterator[DraftLine]:
+    """Yield the paragraphs, except those of sittings that were open throughout."""
     wanted = {f"sitting:{sitting.id}": bool(sitting.private) for sitting in account.export.sittings}
     wanted["part:end"] = keep = True
-    for line in lines:
-        if keep := wanted.get(line.key, keep):
-            yield line
+    for paragraph in paragraphs:
+        if keep := wanted.get(paragraph.key, keep):
+            yield paragraph
 
 
 def is_over(account: Account) -> bool:

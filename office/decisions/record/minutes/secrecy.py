@@ -20,19 +20,19 @@ BLANK |= {"runs": [], "inset": None}
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
     """Blank the edits on these agenda items, and hide the submitted papers that name them.
 
-    The items' lines are also removed from the stored copies of those papers. Call it inside the
+    The items' paragraphs are also removed from the stored copies of those papers. Call it inside the
     change that marks the items.
     """
-    # The line of a vote on a list names drafts of other items.
+    # The paragraph of a vote on a list names drafts of other items.
     of_items = edits.c.item.in_(items) | edits.c.key.startswith("list:")
     ids = tx.connection.scalars(select(edits.c.id).filter_by(session=session).where(of_items)).all()
     if ids and redact_rows(tx, edits.c.id, ids, **BLANK):
         enqueue(tx.connection, FINISH_ERASING, ErasedFiles(()))
     for paper in load_history(tx.connection, session).papers:
         entries = submitted_entries(tx.connection, paper.id)
-        left = [entry for entry in entries if entry.line.item not in items]
+        left = [entry for entry in entries if entry.paragraph.item not in items]
         if len(left) < len(entries):
-            left = [entry for entry in left if not entry.line.key.startswith("list:")]
+            left = [entry for entry in left if not entry.paragraph.key.startswith("list:")]
             statement = editions.update().filter_by(paper=paper.id)
             tx.connection.execute(statement.values(entries=msgspec.to_builtins(left)))
             withhold_editions(tx, [paper.id])

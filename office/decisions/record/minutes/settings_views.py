@@ -29,7 +29,7 @@ from office.text.official.placeholders import BRACKETS
 
 PATH = "/office/minutes"
 BLOCK_LETTERS = 1000
-# Without these a line would no longer say what the journal says.
+# Without these a paragraph would no longer say what the journal says.
 NEEDED = frozenset({"count", "counts", "verdict", "present", "total", "words", "names", "who"})
 
 

@@ -17,7 +17,7 @@ from office.papers.paperwork.store import get_edition
 from office.papers.paperwork.vote_claims import states_a_count
 from office.text.official.document import Paragraph
 
-QUOTED = 200  # letters of a line
+QUOTED = 200  # letters of a paragraph
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
@@ -38,21 +38,22 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     weighty = [entry for entry in edited if entry.is_uncompared or _may_change_a_fact(entry)]
     for entry in weighty:
         was, now = (
-            shorten(words, QUOTED, placeholder="…") for words in (entry.source, entry.line.text)
+            shorten(words, QUOTED, placeholder="…")
+            for words in (entry.source, entry.paragraph.text)
         )
         key = "sign_changed" if was and now else "sign_added" if now else "sign_removed"
         reason = entry.hand.reason if entry.hand else ""
         note = text(language, f"minutes.{key}", was=was, now=now, reason=reason)
         if entry.is_uncompared:
             note += " " + text(language, "minutes.warning_uncompared")
-        yield SigningNote(note, f"{path}?line={quote(entry.line.key, safe='')}", label)
+        yield SigningNote(note, f"{path}?line={quote(entry.paragraph.key, safe='')}", label)
     if count := len(edited) - len(weighty):
         yield SigningNote(text(language, "paperwork.sign_reworded", count=count), path, label)
 
 
 def _may_change_a_fact(entry: Entry) -> bool:
     """Return whether an edit is more than a change of wording."""
-    words = entry.line.text
+    words = entry.paragraph.text
     if not entry.source:
         return states_a_count(words) or gives_work(words) or bool(kinds_named(words))
     recorded = RecordLine(Paragraph(entry.source), Rule.RECORD)

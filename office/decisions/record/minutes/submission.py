@@ -1,6 +1,6 @@
-"""The secretary approves the lines; a job then makes the paper, submits it and so locks them.
+"""The secretary approves the paragraphs; a job then makes the paper, submits it and so locks them.
 
-`seen` is the fingerprint of all lines as the secretary approved them.
+`seen` is the fingerprint of all paragraphs as the secretary approved them.
 """
 
 import msgspec
@@ -59,7 +59,7 @@ def approval_context(
     voted = resolutions.visit(request).resolutions if with_resolutions else []
     return {
         "unconfirmed": [
-            entry for entry in minutes.entries if entry.line.key in unsure and not entry.hand
+            entry for entry in minutes.entries if entry.paragraph.key in unsure and not entry.hand
         ],
         "title": paper.title_of(minutes),
         "former": edition_signers(request, papers[-1].id if papers else None),
@@ -170,7 +170,7 @@ def _official(job: Job[SubmitArgs], minutes: Minutes) -> Official:
 
 
 def _lock(tx: Change, job: Job[SubmitArgs], minutes: Minutes, files: Typeset) -> None:
-    """Check the approval again, submit the typeset paper, and store its lines."""
+    """Check the approval again, submit the typeset paper, and store its paragraphs."""
     require_same_secrets(tx, minutes)
     _require_approved(minutes, job.args.seen)
     account, official = minutes.account, files.official

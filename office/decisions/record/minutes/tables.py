@@ -1,4 +1,4 @@
-"""Manual edits, settings and submitted lines of the minutes. The draft is never stored.
+"""Manual edits, settings and submitted paragraphs of the minutes. The draft is never stored.
 
 `blocks` has the standard sentences that the office has reworded, and `customs` its deadline and
 usual recipients.
@@ -27,11 +27,11 @@ edits = Table(
     Column("session", Integer, nullable=False),
     Column("layer", Text, nullable=False),  # "open", "whole", "correction:1"
     Column("key", Text, nullable=False),
-    Column("after", Text, nullable=False),  # the line that an inserted one follows
+    Column("after", Text, nullable=False),  # the paragraph that an inserted one follows
     Column("item", Text, nullable=False),
     Column("event", Integer, nullable=False),
     Column("original", Text, nullable=False),
-    Column("text", Text, nullable=False),  # empty: the line is deleted
+    Column("text", Text, nullable=False),  # empty: the paragraph is deleted
     Column("style", Text, nullable=False),
     Column("bold", JSON, nullable=False),
     Column("reason", Text, nullable=False),
@@ -60,11 +60,11 @@ customs = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("days", Integer, nullable=False),
-    Column("recipients", Text, nullable=False),  # one a line
+    Column("recipients", Text, nullable=False),  # one a paragraph
     sqlite_autoincrement=True,
 )
 
-# The lines as they were submitted. Not logged, so that a state secret is simply deleted.
+# The paragraphs as they were submitted. Not logged, so that a state secret is simply deleted.
 editions = Table(
     "minutes_edition",
     office,

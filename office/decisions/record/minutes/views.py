@@ -1,4 +1,4 @@
-"""The minutes beside the journal, and the changing of one line."""
+"""The minutes beside the journal, and the changing of one paragraph."""
 
 from pathlib import Path
 from typing import NamedTuple
@@ -49,7 +49,7 @@ class Clip(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    # First, so that it is never ahead of the lines.
+    # First, so that it is never ahead of the paragraphs.
     progress = _progress(request, get_session(request).number)
     context = get_context(request)
     # Before the papers, which the jobs add.
@@ -59,7 +59,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         request.form.get("line") or request.query.get("line", ""),
     )
     changed = [entry for entry in minutes.entries if entry.hand]
-    entries = (entry for entry in minutes.entries if entry.line.key == key)
+    entries = (entry for entry in minutes.entries if entry.paragraph.key == key)
     chosen = next(entries, minutes.entries[0])
     values = {
         "held": context.held,
@@ -83,8 +83,10 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[str, object]:
     return {
         "chosen": chosen,
-        "journal": margin_notes.journal_of(context.account, chosen.line, request.user.language),
-        "clip": _clip(request, context, chosen.line.speech),
+        "journal": margin_notes.journal_of(
+            context.account, chosen.paragraph, request.user.language
+        ),
+        "clip": _clip(request, context, chosen.paragraph.speech),
     }
 
 
@@ -95,7 +97,7 @@ def _page_values(
     standing = [] if context.closed else minutes.course.standing
     return {
         **warnings,
-        "pieces": margin_notes.pieces,
+        "tagged_runs": margin_notes.tagged_runs,
         "over": is_over(context.account),
         "approval": approval_context(request, context, minutes),
         "issuing": load_issuing(request, standing[-1].id) if standing else None,
@@ -163,7 +165,9 @@ def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
             Paragraph(raw_value),
             after=key,
         )
-    was = next((entry.line.paragraph for entry in minutes.entries if entry.line.key == key), None)
+    was = next(
+        (entry.paragraph.block for entry in minutes.entries if entry.paragraph.key == key), None
+    )
     if was and was.inset:  # a table or picture is changed in Word
         raw_value = was.text
     wanted = replace(was or Paragraph(""), text="" if action == "delete" else raw_value)

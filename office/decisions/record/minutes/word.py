@@ -1,6 +1,6 @@
-"""Takes the minutes back from Word. Each changed line becomes an edit with a reason.
+"""Takes the minutes back from Word. Each changed paragraph becomes an edit with a reason.
 
-A file's origin says which paper it was exported from, with fingerprints (marks) of each line's text
+A file's origin says which paper it was exported from, with fingerprints (marks) of each paragraph's text
 and format at that time.
 """
 
@@ -18,7 +18,7 @@ from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.operations import LineEdit
 from office.decisions.record.minutes.queries import load_settings, minutes_of
 from office.decisions.record.minutes.rules import (
-    fingerprint_line,
+    fingerprint_paragraph,
     lines_of,
     normalize_paragraph,
 )
@@ -53,30 +53,36 @@ class MinutesTarget(WordTarget):
         self.minutes = minutes = minutes_of(connection, self.account, self.language)
         if minutes.course.under_way:
             raise UserError("minutes.locked")
-        self.entries = [entry for entry in minutes.entries if entry.line.text]
+        self.entries = [entry for entry in minutes.entries if entry.paragraph.text]
         self.check = JournalCheck(self.account, minutes.entries)
         recipients = load_settings(connection, self.language).recipients
         return paper.official_of(minutes, minutes.entries, recipients, 0)
 
     def prepare(self, connection: Connection, returned: ReturnedBody) -> ReturnedBody:
-        """Return an uploaded body as lines, with the origin that it states or that was noted."""
-        lines = paragraphs_in(returned.blocks, self.language)
-        origin = returned.origin or self._noted_origin(connection, lines)
-        return replace(returned, blocks=list(lines), origin=origin)
+        """Return an uploaded body as paragraphs, with the origin that it states or that was noted."""
+        paragraphs = paragraphs_in(returned.blocks, self.language)
+        origin = returned.origin or self._noted_origin(connection, paragraphs)
+        return replace(returned, blocks=list(paragraphs), origin=origin)
 
-    def _noted_origin(self, connection: Connection, lines: Sequence[Paragraph]) -> Origin | None:
+    def _noted_origin(
+        self, connection: Connection, paragraphs: Sequence[Paragraph]
+    ) -> Origin | None:
         """Rebuild the origin of a file from release 0.4, from the fingerprints stored at export.
 
-        The keys of its lines say which export it was. Without keys, only check that the file is of
+        The keys of its paragraphs say which export it was. Without keys, only check that the file is of
         these minutes, and return None.
         """
-        named = Counter(line.key.partition(":")[0] for line in lines if line.key)
+        named = Counter(
+            paragraph.key.partition(":")[0] for paragraph in paragraphs if paragraph.key
+        )
         if not named:
-            handouts.require_own(connection, self.account, lines)
+            handouts.require_own(connection, self.account, paragraphs)
             return None
         marks = handouts.marks_of(connection, self.account, named.most_common(1)[0][0])
-        current = (line.paragraph for line in lines_of(self.entries))
-        known = {fingerprint_line(line): line for line in (*lines, *current)}
+        current = (paragraph.block for paragraph in lines_of(self.entries))
+        known = {
+            fingerprint_paragraph(paragraph): paragraph for paragraph in (*paragraphs, *current)
+        }
         return Origin(
             paper.origin_of(self.account),
             tuple(
@@ -92,16 +98,16 @@ class MinutesTarget(WordTarget):
     def refusal(self, change: FileChange) -> str:
         """Return why a change in the file cannot be taken, as a catalogue key; else nothing."""
         entry, secret = self.entries[max(0, change.at - (change.old is None))], self.account.secret
-        # A line that is gone here may have gone because its item became a secret.
-        returns_line = change.old is None and change.source in (Source.HERE, Source.BOTH)
-        if entry.line.item in secret or (secret and returns_line):
+        # A paragraph that is gone here may have gone because its item became a secret.
+        returns_paragraph = change.old is None and change.source in (Source.HERE, Source.BOTH)
+        if entry.paragraph.item in secret or (secret and returns_paragraph):
             return "minutes.on_paper"
         new = change.new if isinstance(change.new, Paragraph) else Paragraph("")
-        finding = self.check.refusal(entry if change.old else None, entry.line, new)
+        finding = self.check.refusal(entry if change.old else None, entry.paragraph, new)
         return finding.key if finding else ""
 
     def questioned(self, taken: ChosenChanges) -> Iterator[str]:
-        """Yield the written lines that add words about a vote or attendance."""
+        """Yield the written paragraphs that add words about a vote or attendance."""
         for change in taken.changes:
             if not self.refusal(change) and cues_in(change.new_text) - cues_in(change.old_text):
                 yield change.new_text
@@ -109,19 +115,19 @@ class MinutesTarget(WordTarget):
     def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Save the accepted changes as edits."""
         operations.save_edits(
-            tx, self.minutes, list(self._line_edits(taken.changes, tx.now)), self.reason
+            tx, self.minutes, list(self._edits_of(taken.changes, tx.now)), self.reason
         )
 
-    def _line_edits(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
+    def _edits_of(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
         """Yield an edit for each change.
 
-        A new line is anchored to the line above it. One inserted at the very top goes below the
+        A new paragraph is anchored to the paragraph above it. One inserted at the very top goes below the
         first heading.
         """
-        above, done = self.entries[0].line.key, 0
+        above, done = self.entries[0].paragraph.key, 0
         for change in changes:
             if change.at > done:
-                above = self.entries[change.at - 1].line.key
+                above = self.entries[change.at - 1].paragraph.key
             done = max(done, change.at + (change.old is not None))
             new = change.new if isinstance(change.new, Paragraph) else Paragraph("")
             if change.old is None:
@@ -130,21 +136,22 @@ class MinutesTarget(WordTarget):
                 above = key
                 continue
             entry = self.entries[change.at]
-            if entry.seen != fingerprint_line(new):
-                yield LineEdit(entry.line.key, new, entry.seen)
-            above = entry.line.key if new.text else above
+            if entry.seen != fingerprint_paragraph(new):
+                yield LineEdit(entry.paragraph.key, new, entry.seen)
+            above = entry.paragraph.key if new.text else above
 
 
 def paragraphs_in(blocks: Sequence[Block], language: str = "vi") -> list[Paragraph]:
-    """Return a body as lines. A table or a picture is one line."""
+    """Return a body as paragraphs. A table or a picture is one paragraph."""
     paragraphs = (
-        block if isinstance(block, Paragraph) else _line_of(block, language) for block in blocks
+        block if isinstance(block, Paragraph) else _paragraph_of(block, language)
+        for block in blocks
     )
     return [paragraph for paragraph in paragraphs if normalize_paragraph(paragraph).text]
 
 
-def _line_of(inset: Table | Picture, language: str) -> Paragraph:
-    """Return a table or picture as one line, with a text that describes it."""
+def _paragraph_of(inset: Table | Picture, language: str) -> Paragraph:
+    """Return a table or picture as one paragraph, with a text that describes it."""
     if isinstance(inset, Table):
         rows = ("; ".join(filter(None, row)) for row in (inset.heads, *inset.rows))
         words = text(language, "minutes.table", words=" | ".join(filter(None, rows)))

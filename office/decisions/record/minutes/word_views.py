@@ -20,7 +20,7 @@ from office.text.official.files import MAKERS
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send a submitted paper, or else the lines as they are now, as PDF or DOCX."""
+    """Send a submitted paper, or else the paragraphs as they are now, as PDF or DOCX."""
     context, kind = get_context(request), "pdf" if "pdf" in request.query else "docx"
     minutes = load_minutes(request, context)
     if "paper" not in request.query:
@@ -32,7 +32,7 @@ def as_file(request: PageRequest) -> Response:
 
 
 def _download_file(request: PageRequest, context: MinutesContext, kind: str) -> Response:
-    """Send the current lines as a marked file. That of closed sittings is audited."""
+    """Send the current paragraphs as a marked file. That of closed sittings is audited."""
     minutes, customs = (
         context.minutes(request.db),
         load_settings(request.db, context.language),

@@ -15,7 +15,7 @@ class Entry(NamedTuple):
 
     number: int
     name: str
-    subject: str  # the folder of its rule
+    category: str  # the folder of its rule
     room: str
     person: str
     item: str
@@ -79,7 +79,7 @@ class Contents:
 
 
 def _entry(step: Step) -> Entry:
-    """Return an event's entry in the index. Its `subject` is the package that defines it."""
+    """Return an event's entry in the index. Its `category` is the package that defines it."""
     event, happening = step.event, happening_of(step)
     vote = step.after.votes.get(happening.vote)
     person = getattr(event, "person", "")
@@ -88,7 +88,7 @@ def _entry(step: Step) -> Entry:
     return Entry(
         number=happening.number,
         name=happening.name,
-        subject=type(event).__module__.split(".")[2],
+        category=type(event).__module__.split(".")[2],
         room=vote.room if vote else room,
         person=person if isinstance(person, str) else "",
         item=happening.item,

@@ -44,16 +44,16 @@ class MomentFormatter:
     def day(self, hour: int) -> str:
         return format_weekday(self._language, localtime(hour).date(), 0)
 
-    def label(self, line: EventRow) -> str:
+    def label(self, row: EventRow) -> str:
         """Return the name of a listed event, or else of its category, such as voting."""
-        subject, name = line.kind.split()
-        key = key_of_event(name, f"replay.of_{subject}", "replay.of_sitting")
-        return text(self._language, key, count=line.count)
+        category, name = row.kind.split()
+        key = key_of_event(name, f"replay.of_{category}", "replay.of_sitting")
+        return text(self._language, key, count=row.count)
 
     def current(self) -> int:
         """Return the number of the listed event to which the moment belongs."""
-        lines = self._moment.lines
-        begun = (line.number for line in lines if line.number - line.count < self._moment.number)
+        rows = self._moment.rows
+        begun = (row.number for row in rows if row.number - row.count < self._moment.number)
         return max(begun, default=0)
 
     def x(self, hour: int) -> float:

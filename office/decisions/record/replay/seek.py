@@ -30,7 +30,7 @@ def moment_on(replay: ReplayedJournal, query: ReplayQuery) -> Moment:
         by_hour=replay.number_at(_end_of_second(hour)) == number,
         room=room,
         picture=picture_of(visibility, then, query, at),
-        lines=timeline.lines(number),
+        rows=timeline.rows(number),
         steps=timeline.steps(number),
         scrubber=timeline.scrubber(hour),
     )

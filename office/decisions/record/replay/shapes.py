@@ -99,6 +99,6 @@ class Moment(Struct, frozen=True, kw_only=True):
     by_hour: bool
     room: str
     picture: ScreenSnapshot
-    lines: tuple[EventRow, ...]
+    rows: tuple[EventRow, ...]
     steps: dict[str, int]  # where each key leads; 0 is nowhere
     scrubber: Scrubber

@@ -38,7 +38,7 @@ class Timeline:
         """Return the number of the last event that declared a result, or 0."""
         return max(self._numbers(RESULTS), default=0)
 
-    def lines(self, number: int) -> tuple[EventRow, ...]:
+    def rows(self, number: int) -> tuple[EventRow, ...]:
         place = bisect_left(self._rows, number, key=lambda row: row[0].number)
         rows = self._rows[max(0, place - AROUND) : place + AROUND + 1]
         return tuple(
@@ -139,7 +139,7 @@ def sittings_of(visibility: Visibility) -> tuple[Block, ...]:
     for entry in replay.contents.entries:
         if entry.name == "SittingOpened":
             opened[entry.sitting] = last[entry.sitting] = entry.number
-        elif entry.subject in BUSINESS and entry.sitting == next(reversed(opened), None):
+        elif entry.category in BUSINESS and entry.sitting == next(reversed(opened), None):
             last[entry.sitting] = entry.number
     return tuple(
         _sitting(replay, replay.end.sittings[key], number, last[key])
@@ -167,7 +167,7 @@ def _rows(entries: Iterable[Entry]) -> Iterator[tuple[Entry, int]]:
 
 def _kind(entry: Entry) -> str:
     """Return an event's category and name, separated by a space."""
-    return f"{entry.subject} {entry.name}"
+    return f"{entry.category} {entry.name}"
 
 
 def _within(shown: Block, blocks: Iterable[Block]) -> tuple[Block, ...]:

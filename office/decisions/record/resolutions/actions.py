@@ -95,21 +95,22 @@ def _add_edit(
 def _edit(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    piece = next(
-        (entry for entry in resolution.revised.pieces if entry.key == request.form.get("at")), None
+    fragment = next(
+        (entry for entry in resolution.revised.fragments if entry.key == request.form.get("at")),
+        None,
     )
-    if piece is None:
+    if fragment is None:
         raise UserError("changed_meanwhile")
-    require_unchanged(request, piece.text)
-    if (text := submitted_text(request)) == piece.text:
+    require_unchanged(request, fragment.text)
+    if (text := submitted_text(request)) == fragment.text:
         raise UserError("resolutions.unchanged")
-    if not text and len(resolution.revised.pieces) == 1:
+    if not text and len(resolution.revised.fragments) == 1:
         raise UserError("resolutions.text_needed")
     if not request.form.get("matter"):  # the council's own amendment may change these
-        require_same_people(piece.text, text)
-        require_same_verdict(piece.text, text)
-    _add_edit(tx, request, resolution, row, key=piece.key, was=piece.text, text=text)
-    return piece.key
+        require_same_people(fragment.text, text)
+        require_same_verdict(fragment.text, text)
+    _add_edit(tx, request, resolution, row, key=fragment.key, was=fragment.text, text=text)
+    return fragment.key
 
 
 def _confirm(

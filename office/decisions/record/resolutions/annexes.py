@@ -3,7 +3,7 @@
 `doubt` says why a person should check the result.
 """
 
-from msgspec import Struct, convert
+from msgspec import Struct, convert, field
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Engine
 
@@ -25,11 +25,11 @@ from office.sessions.documents.tables import VersionDetails, versions
 
 
 class AttachedAnnex(Struct, frozen=True):
-    """A document version that is attached as an annex. `pieces` is None until it is read."""
+    """A document version that is attached as an annex. `fragments` is None until it is read."""
 
     version: int
     added_at: int  # of the version: after an archive is restored, its id may be another's
-    pieces: list[Piece] | None = None
+    fragments: list[Piece] | None = field(default=None, name="pieces")
     doubt: str = ""
 
 
@@ -86,14 +86,16 @@ def follow_annexes(connection: Connection, row: ResolutionWithText, decided: Dra
 def read_annexes(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
     """Read and store the unread annexes. Return False if some still wait for their pages."""
     before = attached_to(row)
-    read = [_read(office, settings, annex) if annex.pieces is None else annex for annex in before]
+    read = [
+        _read(office, settings, annex) if annex.fragments is None else annex for annex in before
+    ]
     with write(office) as connection:
         if (
             read != before
             and attached_to(find_resolution(connection, row.session, row.item)) == before
         ):
             store_text(connection, row.id, annexes=read)
-    return all(annex.pieces is not None for annex in read)
+    return all(annex.fragments is not None for annex in read)
 
 
 def _read(office: Engine, settings: Settings, annex: AttachedAnnex) -> AttachedAnnex:
@@ -105,9 +107,9 @@ def _read(office: Engine, settings: Settings, annex: AttachedAnnex) -> AttachedA
         version = sources.version_of(connection, annex.version)
     blocks, _, how = sources.blocks_of(office, settings, version) if version else ([], [], "")
     if not (version and blocks):
-        return replace(annex, pieces=[], doubt="annex_unread")
+        return replace(annex, fragments=[], doubt="annex_unread")
     return replace(
         annex,
-        pieces=extract_annex(blocks, f"a{annex.version}", version.title),
+        fragments=extract_annex(blocks, f"a{annex.version}", version.title),
         doubt=how,
     )

@@ -47,9 +47,9 @@ def articles_of(connection: Connection, resolution: int) -> dict[str, list[str]]
     """Return the paragraphs of each article of the submitted text, by the article's number."""
     locked = connection.scalar(select(texts.c.locked).filter_by(id=resolution))
     blocks = convert(locked, Official).blocks if locked else ()
-    pieces = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
-    units, result = units_of(pieces), defaultdict(list)
-    for piece in pieces:
-        if article := units[piece.key].place.article:
-            result[article].append(piece.text)
+    fragments = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
+    units, result = units_of(fragments), defaultdict(list)
+    for fragment in fragments:
+        if article := units[fragment.key].place.article:
+            result[article].append(fragment.text)
     return dict(result)

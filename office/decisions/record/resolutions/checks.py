@@ -24,7 +24,7 @@ SUBSTITUTE = "substitute"
 
 
 def date_checks(
-    pieces: Sequence[Piece],
+    fragments: Sequence[Piece],
     adopted: date,
     normative: bool,
     *,
@@ -38,8 +38,8 @@ def date_checks(
     backdated = FORBIDDEN if commune and normative else "effect_before_vote"
     if entered and entered < adopted and backdated == FORBIDDEN:
         yield _point(FORBIDDEN, f"{entered:%d/%m/%Y}", adopted)
-    main = main_date(pieces, adopted)
-    for effective_date in effective_dates(pieces, adopted):
+    main = main_date(fragments, adopted)
+    for effective_date in effective_dates(fragments, adopted):
         in_force = effective_date.in_force or effective_date == main
         if effective_date.day is None:
             reason = "effect_unclear" if in_force else ""
@@ -60,23 +60,25 @@ def date_checks(
 
 def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator[Point]:
     """Yield a point if a text that the office supplied differs from the voted draft."""
-    old, new = (" ".join(piece.text for piece in side).split() for side in (voted.pieces, supplied))
+    old, new = (
+        " ".join(fragment.text for fragment in side).split() for side in (voted.fragments, supplied)
+    )
     if voted.version and not voted.reading and old != new:
         yield _point("replaced" if old else "voted_unread", "", voted.version)
 
 
-def gap_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
-    for piece in pieces:
-        if gaps := gaps_in(piece.text):
-            yield _point("gap", "; ".join(gaps), piece.key, piece.key)
+def gap_checks(fragments: Sequence[Piece]) -> Iterator[Point]:
+    for fragment in fragments:
+        if gaps := gaps_in(fragment.text):
+            yield _point("gap", "; ".join(gaps), fragment.key, fragment.key)
 
 
-def numbering_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
+def numbering_checks(fragments: Sequence[Piece]) -> Iterator[Point]:
     """Yield a point for each article, clause or point that skips or repeats a number.
 
     Annexes are left out, because they number their parts in many ways.
     """
-    for key, name in misnumbered([piece for piece in pieces if not piece.annex]):
+    for key, name in misnumbered([fragment for fragment in fragments if not fragment.annex]):
         yield _point("numbering", name, key, key)
 
 

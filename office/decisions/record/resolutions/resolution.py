@@ -111,11 +111,11 @@ class VotedResolution:
         """The text before amendments and edits, followed by its attached annexes."""
         return self._with_annexes(convert(self._stored.draft, list[Piece]))
 
-    def _with_annexes(self, pieces: list[Piece]) -> list[Piece]:
+    def _with_annexes(self, fragments: list[Piece]) -> list[Piece]:
         """Return a text followed by the attached annexes. An empty text stays empty."""
-        return pieces and [
-            *pieces,
-            *(piece for annex in self.attached for piece in annex.pieces or ()),
+        return fragments and [
+            *fragments,
+            *(fragment for annex in self.attached for fragment in annex.fragments or ()),
         ]
 
     @cached_property
@@ -135,12 +135,12 @@ class VotedResolution:
             details = convert(self._stored.details or {}, Details)
             return VotedDraft(self._stored.version, self.draft, details)
         result = voted_draft(self.row)
-        return replace(result, pieces=self._with_annexes(result.pieces))
+        return replace(result, fragments=self._with_annexes(result.fragments))
 
     @property
     def original(self) -> Details:
         """The title and recipients that the paper is compared with."""
-        return self.voted.details if self.voted.pieces else self.drafted
+        return self.voted.details if self.voted.fragments else self.drafted
 
     @cached_property
     def attached(self) -> list[AttachedAnnex]:
@@ -187,7 +187,7 @@ class VotedResolution:
             *(() if self.locked else self._submission_checks()),
             *detail_checks(drafted, Details(self.title, self.recipients)),
             *date_checks(
-                self.pieces,
+                self.fragments,
                 self.decided.day,
                 self.normative,
                 commune=self.by_commune and not signed,
@@ -203,8 +203,8 @@ class VotedResolution:
 
     def _submission_checks(self) -> Iterator[Point]:
         """Yield the points that are asked only before the text is locked."""
-        yield from gap_checks(self.pieces)
-        yield from numbering_checks(self.pieces)
+        yield from gap_checks(self.fragments)
+        yield from numbering_checks(self.fragments)
         yield from signer_checks(self.signer, self._unable, is_substitute=self.certified_by_other)
 
     @property
@@ -255,7 +255,7 @@ class VotedResolution:
         """Return the bodies that its articles name, and that are not among its recipients."""
         if self.locked or self.withheld:
             return []
-        blocks = (piece.block for piece in self.revised.pieces if not piece.annex)
+        blocks = (fragment.block for fragment in self.revised.fragments if not fragment.annex)
         articles = (block for block in blocks if getattr(block, "style", "") != Style.BASIS)
         return named_bodies(connection, words_of(articles), today, self.recipients)
 
@@ -270,7 +270,7 @@ class VotedResolution:
 
     @cached_property
     def _stated_date(self) -> EffectiveDate | None:
-        return main_date(self.revised.pieces, self.decided.day)
+        return main_date(self.revised.fragments, self.decided.day)
 
     @property
     def effect_in_text(self) -> date | None:
@@ -295,14 +295,14 @@ class VotedResolution:
         return self.title, self.normative, *dates, self.recipients, self.signer, self.heading
 
     @cached_property
-    def pieces(self) -> list[Piece]:
+    def fragments(self) -> list[Piece]:
         """The text as it is certified."""
-        return self.as_printed(self.revised.pieces)
+        return self.as_printed(self.revised.fragments)
 
-    def as_printed(self, pieces: list[Piece]) -> list[Piece]:
+    def as_printed(self, fragments: list[Piece]) -> list[Piece]:
         """Return a text with the heading, the enacting clause and the day of effect added."""
         session, day = self.account.export.session, self.decided.day
-        return add_enacting_text(pieces, session, day, self.effective, heading=self.heading)
+        return add_enacting_text(fragments, session, day, self.effective, heading=self.heading)
 
     @property
     def next_edit(self) -> int:
@@ -311,7 +311,7 @@ class VotedResolution:
     @cached_property
     def blanks(self) -> list[str]:
         """The keys of the paragraphs that still lack a number or a date."""
-        return blanks_in(self.pieces)
+        return blanks_in(self.fragments)
 
     @cached_property
     def open_count(self) -> int:
@@ -367,15 +367,15 @@ class VotedResolution:
         """Return the paper: as it was submitted while it is locked, else as it would be."""
         if self.locked and self._stored.locked:
             return convert(self._stored.locked, Official)
-        session, body = self.account.export.session, [p for p in self.pieces if not p.annex]
+        session, body = self.account.export.session, [p for p in self.fragments if not p.annex]
         return Official(
             kind=text("vi", "resolutions.paper_kind"),
             title=self.title,
             council=session.council,
-            blocks=tuple(piece.block for piece in body),
+            blocks=tuple(fragment.block for fragment in body),
             signers=(self.signer,),
             recipients=tuple(self.recipients),
-            annexes=tuple(annexes_in(self.pieces)),
+            annexes=tuple(annexes_in(self.fragments)),
             place=place_of(session.council),
             mark=self.account.export.mark,
             made_at=now,

@@ -76,7 +76,9 @@ def _changes_by_office(row: ResolutionWithText, language: str) -> Iterator[str]:
     """Yield a sentence on a supplied text, on the edits by hand, and on the figures they change."""
     if row.chosen and is_supplied(row):
         key = (
-            "resolutions.sign_replaced" if voted_draft(row).pieces else "resolutions.sign_supplied"
+            "resolutions.sign_replaced"
+            if voted_draft(row).fragments
+            else "resolutions.sign_supplied"
         )
         yield text(language, key, reason=row.chosen["reason"])
     if changes := net_changes(convert(row.edits or [], list[Edit])):

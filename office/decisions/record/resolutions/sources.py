@@ -94,11 +94,11 @@ def read(office: Engine, settings: Settings, version: VersionDetails) -> DraftCo
     with office.connect() as connection:
         annexed = _has_annexes(connection, version)
     _, draft = extract_draft(blocks)
-    tables = any(isinstance(piece.block, Table) or piece.annex for piece in draft)
+    tables = any(isinstance(fragment.block, Table) or fragment.annex for fragment in draft)
     doubts = {
         "scan": how == "scan",
         "layout": how and tables,
-        "annexes": annexed and not any(piece.annex for piece in draft),
+        "annexes": annexed and not any(fragment.annex for fragment in draft),
     }
     reasons = [why for why in doubts if doubts[why]]
     return {"draft": draft, "doubts": reasons, **detail_columns(details_in(whole))}

@@ -127,14 +127,16 @@ def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str,
 
 def _changed_words(resolution: VotedResolution) -> dict[str, list[tuple[str, bool]]]:
     """Return the paragraphs that differ from the draft, cut into old words and new."""
-    was, changed = {piece.key: piece.text for piece in resolution.draft}, {}
+    was, changed = {fragment.key: fragment.text for fragment in resolution.draft}, {}
     changed_keys = {
-        piece.key for piece in resolution.revised.pieces if was.get(piece.key) != piece.text
+        fragment.key
+        for fragment in resolution.revised.fragments
+        if was.get(fragment.key) != fragment.text
     }
-    for piece in (piece for piece in resolution.pieces if piece.key in changed_keys):
-        fine = piece.key in was and len(piece.text) < LONGEST_MARKED
-        cut = diff_words(was[piece.key], piece.text)[1] if fine else None
-        changed[piece.key] = cut or [(piece.text, True)]
+    for fragment in (fragment for fragment in resolution.fragments if fragment.key in changed_keys):
+        fine = fragment.key in was and len(fragment.text) < LONGEST_MARKED
+        cut = diff_words(was[fragment.key], fragment.text)[1] if fine else None
+        changed[fragment.key] = cut or [(fragment.text, True)]
     return changed
 
 
@@ -142,8 +144,8 @@ def difference(request: PageRequest) -> Response:
     """Show how the final text, title and recipients differ from the voted draft."""
     context, language = visit(request), request.user.language
     resolution = _require_text(context.requested(request))
-    sides = resolution.voted.pieces or resolution.draft, resolution.revised.pieces
-    old, new = ("\n".join(piece.text for piece in side) for side in sides)
+    sides = resolution.voted.fragments or resolution.draft, resolution.revised.fragments
+    old, new = ("\n".join(fragment.text for fragment in side) for side in sides)
     lines = msgspec.json.decode(make_file(encoded_lines, [old], [new]), type=list[ClauseDiff])
     payload = {"label": partial(label, language), "fate_told": partial(describe_fate, language)}
     details = {

@@ -17,10 +17,10 @@ from office.decisions.record.resolutions.text.pieces import Piece
 
 
 class VotedDraft(Struct, frozen=True):
-    """The draft that was voted on. `pieces` is empty if there was none, or it is unreadable."""
+    """The draft that was voted on. `fragments` is empty if there was none, or it is unreadable."""
 
     version: int | None = None
-    pieces: list[Piece] = []
+    fragments: list[Piece] = field(default_factory=list, name="pieces")
     details: Details = field(default_factory=Details)
     reading: bool = False
 

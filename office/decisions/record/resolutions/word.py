@@ -62,13 +62,15 @@ class _ResolutionTarget(WordTarget):
 
         Those are added from the session's record, such as the sentence on adoption.
         """
-        editable = [piece.block for piece in self.resolution.revised.pieces]
+        editable = [fragment.block for fragment in self.resolution.revised.fragments]
         above = self.resolution.official().blocks[max(0, change.at - 1)]
         return (change.old or above) not in editable
 
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
         """Return the edits that turn the text into `blocks`, numbered and reasoned as `first`."""
-        return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
+        return edits_from(
+            blocks, self.resolution.revised.fragments, self.resolution.as_printed, first
+        )
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Save the accepted changes as edits, with any new title and recipients."""

@@ -108,15 +108,13 @@ class Decoder:
         )
         times = {at: step / self._whisper.tokens_per_second for at, step in result.alignments[::-1]}
         probabilities = result.text_token_probs
-        pieces: list[tuple[str, list[int]]] = []
+        joined: list[tuple[str, list[int]]] = []
         at = 0
-        for text, piece_tokens in zip(
-            *self._tokenizer.split_tokens_on_unicode(tokens), strict=True
-        ):
-            before, places = pieces.pop() if pieces and not text.startswith(" ") else ("", [])
-            spoken = range(at, at + len(piece_tokens)) if any(map(str.isalnum, text)) else ()
-            pieces.append((before + text, [*places, *spoken]))
-            at += len(piece_tokens)
+        for text, own_tokens in zip(*self._tokenizer.split_tokens_on_unicode(tokens), strict=True):
+            before, places = joined.pop() if joined and not text.startswith(" ") else ("", [])
+            spoken = range(at, at + len(own_tokens)) if any(map(str.isalnum, text)) else ()
+            joined.append((before + text, [*places, *spoken]))
+            at += len(own_tokens)
         return [
             Heard(
                 text.strip().replace("\ufffd", ""),
@@ -124,7 +122,7 @@ class Decoder:
                 times[places[-1] + 1],
                 math.prod(probabilities[place] for place in places),
             )
-            for text, places in pieces
+            for text, places in joined
             if places
         ]
 

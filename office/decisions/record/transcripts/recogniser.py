@@ -1,6 +1,6 @@
 """The child process that transcribes clips.
 
-It reads a file's name and hints on each line, and writes the words in pieces, then `null`.
+It reads a file's name and hints on each line, and writes the words in batches, then `null`.
 """
 
 import sys

@@ -35,4 +35,4 @@ def propose_amended_text(
         if is_meant and amendment.order and not amendment.attached:
             with suppress(Doubt):
                 text.carry_out(amendment.order, f"a{at}")
-    return [piece.block for piece in text.pieces]
+    return [piece.block for piece in text.fragments]

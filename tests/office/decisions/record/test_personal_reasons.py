@@ -82,5 +82,5 @@ def test_an_edit_from_an_earlier_release_loses_its_reason_and_needs_no_second_lo
     stored |= {"original": was, "text": f"{was} Đã báo cáo.", "reason": "", "author": "", "at": 0}
     edited = apply_edits([Entry(line, line.text)], [msgspec.convert(stored, ManualEdit)])
     [entry] = screened(edited, account.personal_reasons)
-    assert (entry.line.text, entry.warning) == (f"{line.text} Đã báo cáo.", "")
+    assert (entry.paragraph.text, entry.warning) == (f"{line.text} Đã báo cáo.", "")
     assert "Nằm viện" not in repr(entry)

@@ -162,7 +162,7 @@ def test_lines_follow_the_events_and_keep_the_keys_that_edits_are_stored_under(r
 
 @pytest.mark.slow
 def test_pdf_and_word_have_the_same_lines(record):
-    blocks = tuple(one.paragraph for one in out_of_order(record))
+    blocks = tuple(one.block for one in out_of_order(record))
     paper = Official(kind="BIÊN BẢN", title="Kỳ họp", council="HĐND tỉnh", blocks=blocks)
     wanted = "".join("".join(one.text for one in blocks).split())
     assert wanted in "".join(read_pdf(official_pdf(paper)).split())

@@ -31,19 +31,19 @@ class Amending:
 
     def __init__(self, draft: Sequence[Piece], *, literal: bool = False) -> None:
         self._literal = literal
-        self.pieces = list(draft)
+        self.fragments = list(draft)
         self._units = units_of(draft)
         self._touched: set[str] = set()
 
     def nearest(self, place: Place | None) -> str:
-        """Return the key of the piece at a place, or else of the unit above it."""
+        """Return the key of the fragment at a place, or else of the unit above it."""
         for level in range(place.level if place else 0, 0, -1):
             if heads := self._heads(Place(*(place or ())[:level])):
                 return self._wording_of(heads[0])
         return ""
 
     def _wording_of(self, head: str) -> str:
-        """Return the key of the piece that has a unit's words.
+        """Return the key of the fragment that has a unit's words.
 
         An article without clauses has them in the paragraph below its heading.
         """
@@ -51,9 +51,9 @@ class Amending:
         return keys[1] if keys[1:] and self._units[head].level == 1 else head
 
     def carry_out(self, order: Order, stem: str) -> list[str]:
-        """Apply an order, and return the keys of the changed pieces. Raise Doubt if it is unclear.
+        """Apply an order, and return the keys of the changed fragments. Raise Doubt if it is unclear.
 
-        The keys of new pieces begin with `stem`.
+        The keys of new fragments begin with `stem`.
         """
         if order.verb in (Verb.REPLACE, Verb.INSERT):
             keys = self._reword(order)
@@ -65,11 +65,11 @@ class Amending:
         return keys
 
     def _heads(self, place: Place) -> list[str]:
-        """Return the keys of the pieces that begin the unit at a place."""
+        """Return the keys of the fragments that begin the unit at a place."""
         return [key for key, unit in self._units.items() if unit.level and unit.place == place]
 
     def _within(self, place: Place) -> list[str]:
-        """Return the keys of all pieces of the unit at a place. Raise Doubt unless there is one."""
+        """Return the keys of all fragments of the unit at a place. Raise Doubt unless there is one."""
         if place.level and len(self._heads(place)) != 1:
             raise Doubt("no_place")
         level = place.level
@@ -79,19 +79,19 @@ class Amending:
         """Replace a phrase or insert words beside it, and return the changed keys."""
         keys = set(self._within(order.place))
         old = re.compile(rf"(?<!\w)(?<!\d[.,]){re.escape(order.old)}(?!\w|[.,]\d)")
-        hits = [p for p in self.pieces if p.key in keys for _ in old.finditer(p.text)]
+        hits = [p for p in self.fragments if p.key in keys for _ in old.finditer(p.text)]
         if not hits or (hits[1:] and not self._literal):
             raise Doubt("many_times" if hits else "not_found")
         new, changed = order.new, {}
         if order.verb is Verb.INSERT:
             new = f"{new} {order.old}" if order.before else f"{order.old} {new}"
-        for piece in hits:
-            text = new.join(old.split(piece.text))
+        for fragment in hits:
+            text = new.join(old.split(fragment.text))
             text = re.sub(r",(?=[,;.])", "", re.sub(r" +(?=[ ,;.:])", "", text)).strip()
             if not text.strip(",;.:"):
                 raise Doubt("unclear")
-            changed[piece.key] = piece.saying(text)
-        self.pieces[:] = [changed.get(piece.key, piece) for piece in self.pieces]
+            changed[fragment.key] = fragment.saying(text)
+        self.fragments[:] = [changed.get(fragment.key, fragment) for fragment in self.fragments]
         return list(changed)
 
     def _rewrite(self, order: Order, stem: str) -> list[str]:
@@ -99,24 +99,24 @@ class Amending:
         keys = self._within(order.place)
         if self._touched.intersection(keys):
             raise Doubt("collides")
-        spots = [at for at, piece in enumerate(self.pieces) if piece.key in keys]
+        spots = [at for at, fragment in enumerate(self.fragments) if fragment.key in keys]
         end = self._past_additions(spots[-1] + 1, order.place.level + 1)
         if len(spots) != end - spots[0]:  # another amendment has added to it
             raise Doubt("collides")
-        pieces: list[Piece] = []
+        fragments: list[Piece] = []
         if order.verb is Verb.REWRITE:
             is_whole = self._literal and order.new.endswith((".", ";"))
             if len(keys) > 1 and len(parse_blocks(order.new)) == 1 and not is_whole:
                 raise Doubt("unclear")  # the heading alone, or all of it?
-            pieces = rewritten(self.pieces[spots[0]], _with_number(order), stem)
-        self.pieces[spots[0] : spots[-1] + 1] = pieces
-        return [*keys, *(piece.key for piece in pieces if piece.key not in keys)]
+            fragments = rewritten(self.fragments[spots[0]], _with_number(order), stem)
+        self.fragments[spots[0] : spots[-1] + 1] = fragments
+        return [*keys, *(fragment.key for fragment in fragments if fragment.key not in keys)]
 
     def _past_additions(self, end: int, level: int) -> int:
         """Move an index past what amendments have added there, at this level or below."""
-        units = units_of(self.pieces)
-        for piece in self.pieces[end:]:
-            if piece.key in self._units or 0 < units[piece.key].level < level:
+        units = units_of(self.fragments)
+        for fragment in self.fragments[end:]:
+            if fragment.key in self._units or 0 < units[fragment.key].level < level:
                 break
             end += 1
         return end
@@ -128,14 +128,14 @@ class Amending:
             raise Doubt("unclear")
         follows = below(place, place.level, order.after or _before(place.own))
         keys = self._within(follows) if follows.level == place.level else []
-        spots = [at for at, piece in enumerate(self.pieces) if piece.key in keys]
+        spots = [at for at, fragment in enumerate(self.fragments) if fragment.key in keys]
         if not spots:
             raise Doubt("no_place")
         end = self._past_additions(spots[-1] + 1, place.level)
-        annex, blocks = self.pieces[spots[-1]].annex, parse_blocks(_with_number(order))
-        pieces = [Piece(f"{stem}-{at}", block, annex) for at, block in enumerate(blocks)]
-        self.pieces[end:end] = pieces
-        return [piece.key for piece in pieces]
+        annex, blocks = self.fragments[spots[-1]].annex, parse_blocks(_with_number(order))
+        fragments = [Piece(f"{stem}-{at}", block, annex) for at, block in enumerate(blocks)]
+        self.fragments[end:end] = fragments
+        return [fragment.key for fragment in fragments]
 
 
 def _with_number(order: Order) -> str:

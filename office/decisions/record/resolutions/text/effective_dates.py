@@ -57,7 +57,7 @@ class EffectiveDate(NamedTuple):
     `day` is None if it is blank or not understood, and the earliest possible unless `exact`.
     """
 
-    key: str  # of the piece
+    key: str  # of the fragment
     offset: int  # of the date in its text
     day: date | None
     exact: bool
@@ -66,46 +66,48 @@ class EffectiveDate(NamedTuple):
     period: str = ""  # as written, if the text names one instead of a day
 
 
-def effective_dates(pieces: Sequence[Piece], adopted: date) -> Iterator[EffectiveDate]:
+def effective_dates(fragments: Sequence[Piece], adopted: date) -> Iterator[EffectiveDate]:
     """Yield the days of effect that a text states, except other papers' and quoted ones."""
-    quoted = quoted_positions([piece.text for piece in pieces])
-    for position, piece in enumerate(pieces):
-        if not isinstance(piece.block, Paragraph) or piece.block.style is Style.BASIS:
+    quoted = quoted_positions([fragment.text for fragment in fragments])
+    for position, fragment in enumerate(fragments):
+        if not isinstance(fragment.block, Paragraph) or fragment.block.style is Style.BASIS:
             continue
         # A quotation mark that is never closed must not hide the final clause.
-        if position in quoted and ("”" in piece.text or "Nghị quyết này" not in piece.text):
+        if position in quoted and ("”" in fragment.text or "Nghị quyết này" not in fragment.text):
             continue
-        for verb in _VERB.finditer(blank_quotations(piece.text)):
-            before = piece.text[max(0, verb.start() - CONTEXT) : verb.start()]
+        for verb in _VERB.finditer(blank_quotations(fragment.text)):
+            before = fragment.text[max(0, verb.start() - CONTEXT) : verb.start()]
             before = _NUMBERING.sub("", before).strip()
-            if effective_date := _stated(piece, verb, before, adopted):
+            if effective_date := _stated(fragment, verb, before, adopted):
                 yield effective_date
 
 
-def _stated(piece: Piece, verb: re.Match[str], before: str, adopted: date) -> EffectiveDate | None:
+def _stated(
+    fragment: Piece, verb: re.Match[str], before: str, adopted: date
+) -> EffectiveDate | None:
     """Return the day of effect that follows a verb, or None if the sentence states none."""
-    after, force = piece.text[verb.end() : verb.end() + CONTEXT], bool(verb["force"])
+    after, force = fragment.text[verb.end() : verb.end() + CONTEXT], bool(verb["force"])
     day, exact = _day(after, adopted)
-    whole = not (piece.annex or _PART.search(before))
+    whole = not (fragment.annex or _PART.search(before))
     applied = (verb["applied"] or "").lower()
     is_own = _is_own(before)
     if is_own and (force or (_SUBJECT.search(before) and (day or applied == "thi hành"))):
-        return EffectiveDate(piece.key, verb.end(), day, exact, force, whole)
+        return EffectiveDate(fragment.key, verb.end(), day, exact, force, whole)
     named = is_own and applied in ("áp dụng", "thi hành")
     if force or not (named or is_provision(before, verb[0], after)):
         return None
     first, period = period_in(after)
-    return EffectiveDate(piece.key, verb.end(), day or first, exact, False, False, period)
+    return EffectiveDate(fragment.key, verb.end(), day or first, exact, False, False, period)
 
 
-def main_date(pieces: Sequence[Piece], adopted: date) -> EffectiveDate | None:
+def main_date(fragments: Sequence[Piece], adopted: date) -> EffectiveDate | None:
     """Return the day of effect of the resolution as a whole, if the text states it.
 
     Without "có hiệu lực", the day from which it is carried out counts.
     """
     result = (
         effective_date
-        for effective_date in effective_dates(pieces, adopted)
+        for effective_date in effective_dates(fragments, adopted)
         if effective_date.whole
     )
     return max(result, key=lambda effective_date: effective_date.in_force, default=None)

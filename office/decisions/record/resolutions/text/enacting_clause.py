@@ -20,13 +20,13 @@ _BLANK = re.compile(r"\b(?:số|ngày|tháng|năm):? ?(?:…|\.{3}|__)|\bsố /|
 _END = re.compile(r"\s*\.?\s*/\s*\.$")
 
 
-def blanks_in(pieces: Sequence[Piece]) -> list[str]:
+def blanks_in(fragments: Sequence[Piece]) -> list[str]:
     """Return the keys of the paragraphs that still wait for a number or a date."""
-    return [p.key for p in pieces if isinstance(p.block, Paragraph) and _BLANK.search(p.text)]
+    return [p.key for p in fragments if isinstance(p.block, Paragraph) and _BLANK.search(p.text)]
 
 
 def add_enacting_text(
-    pieces: Sequence[Piece],
+    fragments: Sequence[Piece],
     session: SessionRecord,
     adopted: date,
     effective: date,
@@ -35,8 +35,8 @@ def add_enacting_text(
 ) -> list[Piece]:
     """Return the text with the council's name, the enacting clause and the day of effect."""
     passed = text("vi", "resolutions.clause", by=" ".join(_council(session)), day=dated(adopted))
-    body = [_filled(piece, passed, effective) for piece in pieces if not piece.annex]
-    if not any(passed in piece.text for piece in body):
+    body = [_filled(fragment, passed, effective) for fragment in fragments if not fragment.annex]
+    if not any(passed in fragment.text for fragment in body):
         body.append(Piece(CLAUSE, Paragraph(f"{passed}.")))
     if not main_date(body, adopted):
         effect = text("vi", "resolutions.clause_effect", clause=passed, day=dated(effective))
@@ -48,7 +48,7 @@ def add_enacting_text(
     above = [
         Piece(f"by{at}", Paragraph(head, Style.CENTRED)) for at, head in enumerate(heads) if head
     ]
-    return [*above, *body, *(piece for piece in pieces if piece.annex)]
+    return [*above, *body, *(fragment for fragment in fragments if fragment.annex)]
 
 
 def has_heading(official: Official, session: SessionRecord) -> bool:
@@ -57,16 +57,16 @@ def has_heading(official: Official, session: SessionRecord) -> bool:
     return official.blocks[:1] == (Paragraph(" ".join(issuer(council)), Style.CENTRED),)
 
 
-def _filled(piece: Piece, passed: str, effective: date) -> Piece:
+def _filled(fragment: Piece, passed: str, effective: date) -> Piece:
     """Return a paragraph with its enacting clause and any blank day of effect filled in."""
-    if not isinstance(piece.block, Paragraph):
-        return piece
-    words = _PASSED.sub(lambda _: passed, _END.sub(".", piece.text), count=1)
-    effect = main_date([piece.saying(words)], effective)
+    if not isinstance(fragment.block, Paragraph):
+        return fragment
+    words = _PASSED.sub(lambda _: passed, _END.sub(".", fragment.text), count=1)
+    effect = main_date([fragment.saying(words)], effective)
     blank = _ANY_DAY.match(words, effect.offset) if effect else None
     if blank and not re.search(r"\d\D+\d+\D+(?:\d{4}|\d\d$)", blank[0]):
         words = words[: blank.start()] + dated(effective) + words[blank.end() :]
-    return piece if words == piece.text else piece.saying(words)
+    return fragment if words == fragment.text else fragment.saying(words)
 
 
 def _council(session: SessionRecord) -> tuple[str, str]:

@@ -33,28 +33,35 @@ SHORT = 60  # letters: a name or a heading, not a line that a page has cut
 
 
 def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Piece]]:
-    """Return a draft's title and recipients, and its pieces."""
-    pieces = [Piece(f"p{at}", _normalize(block)) for at, block in enumerate(blocks, 1)]
-    pieces = [piece for piece in pieces if not _is_label(piece)]
+    """Return a draft's title and recipients, and its fragments."""
+    fragments = [Piece(f"p{at}", _normalize(block)) for at, block in enumerate(blocks, 1)]
+    fragments = [fragment for fragment in fragments if not _is_label(fragment)]
     details = details_in(blocks)
-    starts = (at for at, piece in enumerate(pieces) if _begins_body(piece, details.title))
-    rest = pieces[next(starts, 0) :]
-    end = next((at for at, piece in enumerate(rest) if _ends_body(piece)), len(rest))
+    starts = (at for at, fragment in enumerate(fragments) if _begins_body(fragment, details.title))
+    rest = fragments[next(starts, 0) :]
+    end = next((at for at, fragment in enumerate(rest) if _ends_body(fragment)), len(rest))
     return details, [*_with_bases(rest[:end]), *_annexes(rest[end:])]
 
 
 def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
     """Return a file of its own as an annex: without letterhead, but with a label and a title."""
-    pieces = [
+    fragments = [
         Piece(f"{key}-{at}", _normalize(block), annex=True) for at, block in enumerate(blocks, 1)
     ]
-    pieces = [piece for piece in pieces if not _is_label(piece) and not _MOTTO.search(piece.text)]
-    if pieces and _LABEL.fullmatch(pieces[0].text):
-        return pieces
-    titled = pieces and isinstance(pieces[0].block, Paragraph)
+    fragments = [
+        fragment
+        for fragment in fragments
+        if not _is_label(fragment) and not _MOTTO.search(fragment.text)
+    ]
+    if fragments and _LABEL.fullmatch(fragments[0].text):
+        return fragments
+    titled = fragments and isinstance(fragments[0].block, Paragraph)
     heads = ("Phụ lục",) if titled else ("Phụ lục", title)
     above = (Paragraph(head, Style.CENTRED) for head in heads)
-    return [*(Piece(f"{key}-h{at}", entry, annex=True) for at, entry in enumerate(above)), *pieces]
+    return [
+        *(Piece(f"{key}-h{at}", entry, annex=True) for at, entry in enumerate(above)),
+        *fragments,
+    ]
 
 
 def _normalize(block: Block) -> Block:
@@ -67,35 +74,37 @@ def _normalize(block: Block) -> Block:
     return paragraph(_ATTACHED.sub(r"\1 này)", tidy(block.text)), block)
 
 
-def _is_label(piece: Piece) -> bool:
+def _is_label(fragment: Piece) -> bool:
     """Return whether a paragraph is empty, or only says that this is a draft."""
-    bare = piece.text.strip("| ")
-    return isinstance(piece.block, Paragraph) and (not bare or bool(DRAFT_LABEL.fullmatch(bare)))
+    bare = fragment.text.strip("| ")
+    return isinstance(fragment.block, Paragraph) and (not bare or bool(DRAFT_LABEL.fullmatch(bare)))
 
 
-def _begins_body(piece: Piece, title: str) -> bool:
-    """Return whether a piece is a sentence of the body, not letterhead or title."""
-    if piece.text.rstrip(".") in title:
+def _begins_body(fragment: Piece, title: str) -> bool:
+    """Return whether a fragment is a sentence of the body, not letterhead or title."""
+    if fragment.text.rstrip(".") in title:
         return False
-    sentence = len(piece.text) > SHORT and piece.text.endswith((".", ";", ":"))
-    return sentence or bool(_BEGINS.match(piece.text))
+    sentence = len(fragment.text) > SHORT and fragment.text.endswith((".", ";", ":"))
+    return sentence or bool(_BEGINS.match(fragment.text))
 
 
-def _ends_body(piece: Piece) -> bool:
-    """Return whether a piece begins the signature, the recipients or an annex."""
-    first = piece.text.partition("\n")[0]
+def _ends_body(fragment: Piece) -> bool:
+    """Return whether a fragment begins the signature, the recipients or an annex."""
+    first = fragment.text.partition("\n")[0]
     return bool(_SIGNED.search(first) or _LABEL.fullmatch(first) or _ATTACHMENT.match(first))
 
 
 def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
     """Yield the body, with the legal bases before the first article styled as such."""
     before = True
-    for piece in body:
-        before = before and not (piece.text.startswith("QUYẾT NGHỊ") or mark_in(piece.text)[0])
-        if before and isinstance(piece.block, Paragraph) and BASIS.match(piece.text):
-            yield replace(piece, block=replace(piece.block, style=Style.BASIS))
+    for fragment in body:
+        before = before and not (
+            fragment.text.startswith("QUYẾT NGHỊ") or mark_in(fragment.text)[0]
+        )
+        if before and isinstance(fragment.block, Paragraph) and BASIS.match(fragment.text):
+            yield replace(fragment, block=replace(fragment.block, style=Style.BASIS))
         else:
-            yield piece
+            yield fragment
 
 
 def _annexes(tail: Sequence[Piece]) -> list[Piece]:
@@ -103,34 +112,38 @@ def _annexes(tail: Sequence[Piece]) -> list[Piece]:
 
     Anything doubtful is kept, because a lost annex would go unnoticed.
     """
-    start = next((at for at, piece in enumerate(tail) if not _is_signature(piece)), len(tail))
-    return [replace(piece, annex=True) for piece in tail[start:] if not _MOTTO.search(piece.text)]
+    start = next((at for at, fragment in enumerate(tail) if not _is_signature(fragment)), len(tail))
+    return [
+        replace(fragment, annex=True)
+        for fragment in tail[start:]
+        if not _MOTTO.search(fragment.text)
+    ]
 
 
-def _is_signature(piece: Piece) -> bool:
-    """Return whether a piece after the body looks like part of the recipients or signature."""
-    if _ANNEX.match(piece.text):
+def _is_signature(fragment: Piece) -> bool:
+    """Return whether a fragment after the body looks like part of the recipients or signature."""
+    if _ANNEX.match(fragment.text):
         return False
-    if _SIGNED.search(piece.text) or _MOTTO.search(piece.text):
+    if _SIGNED.search(fragment.text) or _MOTTO.search(fragment.text):
         return True
-    if not isinstance(piece.block, Paragraph):
-        return piece.text.startswith("| -")
-    return piece.text.startswith(("-", "–", "+")) or len(piece.text) < SHORT
+    if not isinstance(fragment.block, Paragraph):
+        return fragment.text.startswith("| -")
+    return fragment.text.startswith(("-", "–", "+")) or len(fragment.text) < SHORT
 
 
-def annexes_in(pieces: Sequence[Piece]) -> Iterator[Annex]:
+def annexes_in(fragments: Sequence[Piece]) -> Iterator[Annex]:
     """Yield a text's annexes, each with its title.
 
     The form prints `Phụ lục II` itself, so the line below such a label is the title.
     """
     parts: list[list[Block]] = []
-    for piece in (entry for entry in pieces if entry.annex):
-        if _LABEL.fullmatch(piece.text):
+    for fragment in (entry for entry in fragments if entry.annex):
+        if _LABEL.fullmatch(fragment.text):
             parts.append([])
-        elif not parts or (parts[-1] and _ATTACHMENT.match(piece.text)):
-            parts.append([piece.block])
+        elif not parts or (parts[-1] and _ATTACHMENT.match(fragment.text)):
+            parts.append([fragment.block])
         else:
-            parts[-1].append(piece.block)
+            parts[-1].append(fragment.block)
     for first, *rest in filter(None, parts):
         titled = isinstance(first, Paragraph)
         yield Annex(getattr(first, "text", ""), tuple(rest) if titled else (first, *rest))

@@ -9,7 +9,7 @@ from office.decisions.record.resolutions.text.orders import order_of, place_in
 from office.decisions.record.resolutions.text.pieces import (
     Piece,
     citing,
-    renumber_pieces,
+    renumber_fragments,
     rewritten,
 )
 from office.papers.paperwork.figures import changed_figures
@@ -36,7 +36,7 @@ class Matter(Struct, frozen=True, kw_only=True):
 
 
 class Edit(Struct, frozen=True, kw_only=True):
-    """A piece that a person has rewritten. Without a `key`, a matter that needed no change."""
+    """A fragment that a person has rewritten. Without a `key`, a matter that needed no change."""
 
     number: int
     key: str = ""
@@ -54,7 +54,7 @@ class Edit(Struct, frozen=True, kw_only=True):
 
 
 class Point(Struct, kw_only=True):
-    """What has become of a matter, and the pieces that it concerns."""
+    """What has become of a matter, and the fragments that it concerns."""
 
     matter: Matter
     keys: list[str]
@@ -71,7 +71,7 @@ class Point(Struct, kw_only=True):
 class RevisedText(Struct, frozen=True, kw_only=True):
     """The text as it stands. An edit is `lapsed` if what it was made for has changed."""
 
-    pieces: list[Piece]
+    fragments: list[Piece]
     points: list[Point]
     edits: list[Edit]
     lapsed: list[Edit]
@@ -83,22 +83,24 @@ def revise_draft(
     """Apply the amendments among `matters` to a draft, and then the edits that still fit."""
     amending = Amending(draft)
     points = {matter.id: _attempt(amending, matter) for matter in matters}
-    pieces = renumber_pieces(draft, amending.pieces)
+    fragments = renumber_fragments(draft, amending.fragments)
     result, lapsed = [], []
     for edit in edits:
-        fits = not edit.key or any(p.key == edit.key and p.text == edit.was for p in pieces)
+        fits = not edit.key or any(p.key == edit.key and p.text == edit.was for p in fragments)
         if not fits or edit.matter not in {"", REFERENCES, VOTES, *points}:
             lapsed.append(edit)
             continue
         if edit.key:
-            pieces = apply_edit(pieces, edit)
+            fragments = apply_edit(fragments, edit)
         result.append(edit)
-    if keys := [piece.key for piece in citing(draft, pieces)]:
+    if keys := [fragment.key for fragment in citing(draft, fragments)]:
         check = Matter(id=REFERENCES, kind="check")
         points[REFERENCES] = Point(matter=check, keys=keys, why=REFERENCES)
     for edit in (entry for entry in result if entry.matter in points):
         points[edit.matter].settled = edit
-    return RevisedText(pieces=pieces, points=list(points.values()), edits=result, lapsed=lapsed)
+    return RevisedText(
+        fragments=fragments, points=list(points.values()), edits=result, lapsed=lapsed
+    )
 
 
 def net_changes(edits: Iterable[Edit]) -> list[tuple[str, str]]:
@@ -114,11 +116,11 @@ def net_changes(edits: Iterable[Edit]) -> list[tuple[str, str]]:
     return [(was, now) for was, now in changes if was != now]
 
 
-def apply_edit(pieces: list[Piece], edit: Edit) -> list[Piece]:
-    """Return the pieces with one edit applied, and renumbered."""
-    at = [piece.key for piece in pieces].index(edit.key)
-    new = rewritten(pieces[at], edit.text, f"e{edit.number}")
-    return renumber_pieces(pieces, [*pieces[:at], *new, *pieces[at + 1 :]])
+def apply_edit(fragments: list[Piece], edit: Edit) -> list[Piece]:
+    """Return the fragments with one edit applied, and renumbered."""
+    at = [fragment.key for fragment in fragments].index(edit.key)
+    new = rewritten(fragments[at], edit.text, f"e{edit.number}")
+    return renumber_fragments(fragments, [*fragments[:at], *new, *fragments[at + 1 :]])
 
 
 def _attempt(amending: Amending, matter: Matter) -> Point:

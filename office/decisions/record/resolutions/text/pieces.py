@@ -1,4 +1,4 @@
-"""A text as a list of keyed pieces, and the numbering of its articles, clauses and points.
+"""A text as a list of keyed fragments, and the numbering of its articles, clauses and points.
 
 A mark is the number that it begins with.
 """
@@ -34,25 +34,25 @@ class Piece(Struct, frozen=True):
 
     @property
     def text(self) -> str:
-        """The piece as it is typed; a table has a row a line."""
+        """The fragment as it is typed; a table has a row a line."""
         if isinstance(self.block, Table):
             rows = (self.block.heads, *self.block.rows)
             return "\n".join(f"| {' | '.join(row)} |" for row in rows if row)
         return self.block.description if isinstance(self.block, Picture) else self.block.text
 
     def saying(self, text: str) -> Piece:
-        """Return the piece with another text, in the same style."""
+        """Return the fragment with another text, in the same style."""
         if isinstance(self.block, Paragraph):
             return replace(self, block=paragraph(text, self.block))
         return replace(self, block=parse_blocks(text)[0])
 
 
 class Unit(NamedTuple):
-    """Where a piece stands. `level` is 0 unless it begins an article, a clause or a point."""
+    """Where a fragment stands. `level` is 0 unless it begins an article, a clause or a point."""
 
     place: Place
     level: int
-    parent: str  # the key of the piece that begins the unit above
+    parent: str  # the key of the fragment that begins the unit above
 
 
 def tidy(text: str) -> str:
@@ -91,24 +91,24 @@ def _table(lines: Iterable[str]) -> Table:
     return Table(heads, tuple(others))
 
 
-def rewritten(piece: Piece, text: str, stem: str) -> list[Piece]:
-    """Return the pieces that replace a piece which gets a new text.
+def rewritten(fragment: Piece, text: str, stem: str) -> list[Piece]:
+    """Return the fragments that replace a fragment which gets a new text.
 
     One keeps its key. The keys of further ones begin with `stem`.
     """
-    pieces = [
-        Piece(f"{stem}-{at}", block, piece.annex) for at, block in enumerate(parse_blocks(text))
+    fragments = [
+        Piece(f"{stem}-{at}", block, fragment.annex) for at, block in enumerate(parse_blocks(text))
     ]
-    if not pieces:
+    if not fragments:
         return []
-    same = next((at for at, entry in enumerate(pieces) if entry.text == piece.text), None)
+    same = next((at for at, entry in enumerate(fragments) if entry.text == fragment.text), None)
     if same is not None:
-        pieces[same] = piece
-    elif isinstance(pieces[0].block, Paragraph) and isinstance(piece.block, Paragraph):
-        pieces[0] = piece.saying(pieces[0].text)
+        fragments[same] = fragment
+    elif isinstance(fragments[0].block, Paragraph) and isinstance(fragment.block, Paragraph):
+        fragments[0] = fragment.saying(fragments[0].text)
     else:
-        pieces[0] = replace(pieces[0], key=piece.key)
-    return pieces
+        fragments[0] = replace(fragments[0], key=fragment.key)
+    return fragments
 
 
 def mark_in(text: str) -> tuple[int, re.Match[str] | None]:
@@ -117,21 +117,21 @@ def mark_in(text: str) -> tuple[int, re.Match[str] | None]:
     return next((both for both in result if both[1]), (0, None))
 
 
-def units_of(pieces: Sequence[Piece]) -> dict[str, Unit]:
-    """Return where each piece stands, by key. Text quoted from another act begins no unit."""
+def units_of(fragments: Sequence[Piece]) -> dict[str, Unit]:
+    """Return where each fragment stands, by key. Text quoted from another act begins no unit."""
     result, place, heads = {}, Place(), ["", "", "", ""]
-    quotations = quoted_positions([piece.text for piece in pieces])
-    for position, piece in enumerate(pieces):
+    quotations = quoted_positions([fragment.text for fragment in fragments])
+    for position, fragment in enumerate(fragments):
         quoted = position in quotations
-        level, mark = (0, None) if quoted or piece.text[:1] == "|" else mark_in(piece.text)
+        level, mark = (0, None) if quoted or fragment.text[:1] == "|" else mark_in(fragment.text)
         if mark and (level == 1 or place.level):
             place = below(place, level, mark[1])
-            heads[level:] = [piece.key] * (4 - level)
+            heads[level:] = [fragment.key] * (4 - level)
         else:
             level = 0
-            if not quoted and _is_outside(piece):
-                place, heads = Place(), [piece.key if piece.annex else heads[0]] * 4
-        result[piece.key] = Unit(place, level, heads[level - 1] if level else "")
+            if not quoted and _is_outside(fragment):
+                place, heads = Place(), [fragment.key if fragment.annex else heads[0]] * 4
+        result[fragment.key] = Unit(place, level, heads[level - 1] if level else "")
     return result
 
 
@@ -140,13 +140,13 @@ def below(place: Place, level: int, number: str) -> Place:
     return Place(*[*place[: level - 1], number])
 
 
-def _is_outside(piece: Piece) -> bool:
-    """Return whether a piece belongs to no article: a heading, or the enacting clause."""
-    centred = isinstance(piece.block, Paragraph) and piece.block.style is Style.CENTRED
-    return centred or bool(_CHAPTER.match(piece.text) or ENACTED.match(piece.text))
+def _is_outside(fragment: Piece) -> bool:
+    """Return whether a fragment belongs to no article: a heading, or the enacting clause."""
+    centred = isinstance(fragment.block, Paragraph) and fragment.block.style is Style.CENTRED
+    return centred or bool(_CHAPTER.match(fragment.text) or ENACTED.match(fragment.text))
 
 
-def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Piece]:
+def renumber_fragments(before: Sequence[Piece], after: Sequence[Piece]) -> list[Piece]:
     """Renumber the units among which one was added or removed, if they were in order before."""
     was, now = _sibling_numbers(before), _sibling_numbers(after)
     numbers: dict[str, str] = {}
@@ -158,18 +158,19 @@ def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Pie
         if old and list(old) != list(row) and in_order and plain and len(wanted) == len(row):
             numbers |= dict(zip(row, wanted, strict=True))
     return [
-        _numbered(piece, numbers[piece.key]) if piece.key in numbers else piece for piece in after
+        _numbered(fragment, numbers[fragment.key]) if fragment.key in numbers else fragment
+        for fragment in after
     ]
 
 
-def misnumbered(pieces: Sequence[Piece]) -> Iterator[tuple[str, str]]:
+def misnumbered(fragments: Sequence[Piece]) -> Iterator[tuple[str, str]]:
     """Yield the key and the name, such as "khoản 3", of each unit whose number is out of order.
 
     Clauses and points may begin again after a paragraph without a number, which may be a heading.
     """
-    units = units_of(pieces)
+    units = units_of(fragments)
     after_text = {key for before, key in pairwise(units) if not units[before].level}
-    for (_, level), row in _sibling_numbers(pieces).items():
+    for (_, level), row in _sibling_numbers(fragments).items():
         [first], before = _number_sequence(level, 1), ""
         for key, number in row.items():
             begins = number == first and (not before or (level > 1 and key in after_text))
@@ -201,10 +202,10 @@ def _is_next(before: str, number: str) -> bool:
     return before + number in LETTERS or before + number in ascii_lowercase
 
 
-def _sibling_numbers(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
+def _sibling_numbers(fragments: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
     """Return the numbers of the units by key, grouped by parent and level."""
     rows: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
-    for key, unit in units_of(pieces).items():
+    for key, unit in units_of(fragments).items():
         if unit.level:
             rows[unit.parent, unit.level][key] = unit.place.own
     return rows
@@ -215,16 +216,16 @@ def _number_sequence(level: int, count: int) -> list[str]:
     return list(LETTERS[:count]) if level == len(MARKS) else [str(n + 1) for n in range(count)]
 
 
-def _numbered(piece: Piece, number: str) -> Piece:
-    """Return a piece with another number at its start."""
-    _, mark = mark_in(piece.text)
+def _numbered(fragment: Piece, number: str) -> Piece:
+    """Return a fragment with another number at its start."""
+    _, mark = mark_in(fragment.text)
     if mark is None or mark[1] == number:
-        return piece
-    return piece.saying(piece.text[: mark.start(1)] + number + piece.text[mark.end(1) :])
+        return fragment
+    return fragment.saying(fragment.text[: mark.start(1)] + number + fragment.text[mark.end(1) :])
 
 
 def citing(before: Sequence[Piece], after: Sequence[Piece]) -> Iterator[Piece]:
-    """Yield the pieces of `after` that may cite a unit which is gone or has another number."""
+    """Yield the fragments of `after` that may cite a unit which is gone or has another number."""
     was, now = units_of(before), units_of(after)
     moved = {
         f"{UNIT_NAMES[unit.level - 1]} {unit.place.own}"
@@ -232,7 +233,7 @@ def citing(before: Sequence[Piece], after: Sequence[Piece]) -> Iterator[Piece]:
         if unit.level and (key not in now or now[key].place.own != unit.place.own)
     }
     cited = re.compile(rf"\b({'|'.join(sorted(moved))})\b(?!\.\d)", re.IGNORECASE)
-    for piece in after if moved else ():
-        _, mark = mark_in(piece.text)
-        if cited.search(piece.text, mark.end() if mark else 0):
-            yield piece
+    for fragment in after if moved else ():
+        _, mark = mark_in(fragment.text)
+        if cited.search(fragment.text, mark.end() if mark else 0):
+            yield fragment

@@ -1,6 +1,6 @@
 """Turns a body that was finished in Word into the edits that the page's editor would make.
 
-Printing adds pieces, such as the sentence on adoption, which cannot be edited.
+Printing adds fragments, such as the sentence on adoption, which cannot be edited.
 """
 
 import re
@@ -19,38 +19,40 @@ from office.papers.paperwork.rewording import keeps_verdict
 from office.papers.paperwork.tokens import people_in
 from office.text.official.document import Block, Picture
 
-Pair = tuple[Piece | None, Piece | None]  # a printed piece, and what the file has in its place
+Pair = tuple[Piece | None, Piece | None]  # a printed fragment, and what the file has in its place
 LEAST_ALIKE = 0.5
 _WORD = re.compile(r"\s*(?:\w+|\S)")  # or one sign, with the space before it
 
 
 def edits_from(
     blocks: Sequence[Block],
-    pieces: list[Piece],
+    fragments: list[Piece],
     as_printed: Callable[[list[Piece]], list[Piece]],
     first: Edit,
 ) -> list[Edit]:
-    """Return the edits after which `pieces` print as `blocks`. Each has the reason of `first`."""
+    """Return the edits after which `fragments` print as `blocks`. Each has the reason of `first`."""
 
     def body() -> list[Piece]:
-        return [piece for piece in as_printed(pieces) if not piece.annex]
+        return [fragment for fragment in as_printed(fragments) if not fragment.annex]
 
-    uploaded = [piece for block in blocks if _wording(piece := Piece("", block))]
-    require_same_people(*("\n".join(piece.text for piece in side) for side in (body(), uploaded)))
+    uploaded = [fragment for block in blocks if _wording(fragment := Piece("", block))]
+    require_same_people(
+        *("\n".join(fragment.text for fragment in side) for side in (body(), uploaded))
+    )
     edits: list[Edit] = []
     # An edit renumbers the clauses below it, so their numbers are compared last.
     for wording in (_unnumbered, _wording):
-        for key, lines in _new_lines(_pairs(body(), uploaded, wording), pieces).items():
-            was = next(piece.text for piece in pieces if piece.key == key)
+        for key, lines in _new_lines(_pairs(body(), uploaded, wording), fragments).items():
+            was = next(fragment.text for fragment in fragments if fragment.key == key)
             text = "\n".join(was if line is None else line for line in lines)
             require_same_verdict(was, text)
-            text = _without_filling(text, key, pieces, as_printed)
+            text = _without_filling(text, key, fragments, as_printed)
             edits.append(
                 replace(first, number=first.number + len(edits), key=key, was=was, text=text)
             )
             if edits[-1].number > MOST_EDITS:
                 raise UserError("resolutions.too_many", most=MOST_EDITS)
-            pieces = apply_edit(pieces, edits[-1])
+            fragments = apply_edit(fragments, edits[-1])
     for old, new in _pairs(body(), uploaded, _wording):
         if old is not new and (differing := old or new):
             raise UserError("resolutions.line_fixed", line=_wording(differing)[:200])
@@ -60,21 +62,21 @@ def edits_from(
 def _without_filling(
     written: str,
     key: str,
-    pieces: list[Piece],
+    fragments: list[Piece],
     as_printed: Callable[[list[Piece]], list[Piece]],
 ) -> str:
-    """Return a piece's new text with the draft's own words where printing had filled in others.
+    """Return a fragment's new text with the draft's own words where printing had filled in others.
 
     Those are nobody's edit. They stay only if the text would print otherwise without them.
     """
 
     def printed_with(words: str) -> list[str]:
         edit = Edit(number=0, key=key, text=words, reason="", by="", at=0)
-        return [_wording(piece) for piece in as_printed(apply_edit(pieces, edit))]
+        return [_wording(fragment) for fragment in as_printed(apply_edit(fragments, edit))]
 
     drafted, printed = (
-        next(_typed(piece) for piece in side if piece.key == key)
-        for side in (pieces, as_printed(pieces))
+        next(_typed(fragment) for fragment in side if fragment.key == key)
+        for side in (fragments, as_printed(fragments))
     )
     if drafted == printed or not written:
         return written
@@ -121,31 +123,31 @@ def require_same_verdict(voted: str, written: str) -> None:
         raise UserError("resolutions.verdict_fixed")
 
 
-def _wording(piece: Piece) -> str:
-    """Return a piece's words without what printing adds or changes."""
-    if isinstance(piece.block, Picture):
+def _wording(fragment: Piece) -> str:
+    """Return a fragment's words without what printing adds or changes."""
+    if isinstance(fragment.block, Picture):
         return "[…]"
-    return tidy(clean_for_print(piece.text)).replace("./.", ".")
+    return tidy(clean_for_print(fragment.text)).replace("./.", ".")
 
 
-def _unnumbered(piece: Piece) -> str:
-    """Return a piece's words without its leading number."""
-    _, mark = mark_in(words := _wording(piece))
+def _unnumbered(fragment: Piece) -> str:
+    """Return a fragment's words without its leading number."""
+    _, mark = mark_in(words := _wording(fragment))
     return words[mark.end() :] if mark else words
 
 
 def _likeness(*sides: Sequence[Piece]) -> float:
     """Return the share of the words of the longer side that the other has too."""
-    left, right = ({word for piece in side for word in piece.text.split()} for side in sides)
+    left, right = ({word for fragment in side for word in fragment.text.split()} for side in sides)
     return len(left & right) / max(len(left), len(right), 1)
 
 
 def _pairs(old: list[Piece], new: list[Piece], wording: Callable[[Piece], str]) -> Iterator[Pair]:
-    """Pair the pieces in their order. An unchanged one is paired with itself."""
+    """Pair the fragments in their order. An unchanged one is paired with itself."""
     matcher = SequenceMatcher(None, [*map(wording, old)], [*map(wording, new)], autojunk=False)
     for how, a, b, c, d in matcher.get_opcodes():
         if how == "equal":
-            yield from ((piece, piece) for piece in old[a:b])
+            yield from ((fragment, fragment) for fragment in old[a:b])
         elif max(b - a, d - c) > MOST_EDITS:
             raise UserError("resolutions.too_many", most=MOST_EDITS)
         else:
@@ -164,14 +166,14 @@ def _pair_changed(old: list[Piece], new: list[Piece]) -> Iterator[Pair]:
         yield from zip_longest(old[a:c], new[b:d])
 
 
-def _new_lines(pairs: Iterator[Pair], pieces: list[Piece]) -> dict[str, list[str | None]]:
-    """Return the lines that replace each changed piece. None stands for the piece as it is.
+def _new_lines(pairs: Iterator[Pair], fragments: list[Piece]) -> dict[str, list[str | None]]:
+    """Return the lines that replace each changed fragment. None stands for the fragment as it is.
 
-    A new line joins the piece above it. What the journal adds to the text has no piece to edit.
+    A new line joins the fragment above it. What the journal adds to the text has no fragment to edit.
     """
     lines: dict[str, list[str | None]] = {}
-    editable = {piece.key for piece in pieces}
-    key = pieces[0].key
+    editable = {fragment.key for fragment in fragments}
+    key = fragments[0].key
     for old, new in pairs:
         if old and old.key not in editable:
             continue
@@ -181,7 +183,7 @@ def _new_lines(pairs: Iterator[Pair], pieces: list[Piece]) -> dict[str, list[str
     return {key: new_lines for key, new_lines in lines.items() if new_lines != [None]}
 
 
-def _typed(piece: Piece) -> str:
-    """Return a piece as the editor holds it: a paragraph, or each row of a table, on one line."""
-    rows = piece.text.replace("|\n|", "|\0|").split("\0")
+def _typed(fragment: Piece) -> str:
+    """Return a fragment as the editor holds it: a paragraph, or each row of a table, on one line."""
+    rows = fragment.text.replace("|\n|", "|\0|").split("\0")
     return "\n".join(map(tidy, rows)).replace("./.", ".")

@@ -67,7 +67,11 @@ def test_a_correction_is_held_against_the_journal_and_not_the_issued_text():
 def test_a_change_outlives_its_line():
     base = [Entry(replace(COUNT, key=str(n), events=(n,)), COUNT.text) for n in (1, 3)]
     found = apply_edits(base, [hand("Giữ lại")])
-    assert [(one.line.key, one.warning) for one in found] == [("1", ""), ("a", "lost"), ("3", "")]
+    assert [(one.paragraph.key, one.warning) for one in found] == [
+        ("1", ""),
+        ("a", "lost"),
+        ("3", ""),
+    ]
 
 
 def test_pasted_text_becomes_one_paragraph():
@@ -91,7 +95,7 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     blocks.insert(free[4], blocks.pop(free[2]))
     assert taken_back(office_db, account, returned)
     after = lines_of(minutes(office_db, account).entries)
-    assert [normalize_paragraph(one.paragraph) for one in after] == list(
+    assert [normalize_paragraph(one.block) for one in after] == list(
         map(normalize_paragraph, word.paragraphs_in(blocks))
     )
     assert taken_back(office_db, account, returned) == 0
@@ -99,9 +103,9 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
 
 def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, account):
     now = minutes(office_db, account)
-    entry = next(one for one in now.entries if one.line.figures and one.line.bold)
-    for words in ("", f"{entry.line.text} 3 phiếu.", f"Không {entry.line.text}"):
-        wish = operations.LineEdit(entry.line.key, Paragraph(words), entry.seen)
+    entry = next(one for one in now.entries if one.paragraph.figures and one.paragraph.bold)
+    for words in ("", f"{entry.paragraph.text} 3 phiếu.", f"Không {entry.paragraph.text}"):
+        wish = operations.LineEdit(entry.paragraph.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
             operations.save_edits(tx, now, [wish], "r")
 
@@ -113,7 +117,7 @@ def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, a
         operations.save_edits(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
         now = minutes_of(tx.connection, account, "vi")
         operations.take_back(tx, now, "hand:1", now.entries[2].seen)
-    assert [one.line.key for one in minutes(office_db, account).entries[1:3]] == [
+    assert [one.paragraph.key for one in minutes(office_db, account).entries[1:3]] == [
         "opening",
         "hand:2",
     ]
@@ -148,7 +152,7 @@ def test_the_office_words_its_own_minutes(backoffice, account):
 
     def opening():
         with backoffice.office.connect() as connection:
-            return minutes_of(connection, account, language).entries[1].line.text
+            return minutes_of(connection, account, language).entries[1].paragraph.text
 
     usual = opening()
     clerk.open(PATH)
@@ -164,7 +168,7 @@ def test_the_office_words_its_own_minutes(backoffice, account):
 
 
 def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
-    lines = {one.line.key: one.line for one in minutes(office_db, account).entries}
+    lines = {one.paragraph.key: one.paragraph for one in minutes(office_db, account).entries}
     own = [
         one.words
         for one in margin_notes.journal_of(account, lines["opening"], "vi").moments

@@ -14,7 +14,7 @@ from hub.meeting.state.meeting import Session
 from nghitruong.__main__ import main
 from nghitruong.demo.office import minutes
 from office.decisions.record.loader import account_in
-from office.decisions.record.minutes.files import final_lines, minutes_files
+from office.decisions.record.minutes.files import final_paragraphs, minutes_files
 from office.decisions.record.recordings.storage import MADE, RecordingFolder
 from office.decisions.record.transcripts.queries import clip_name
 from office.kit.changes import change
@@ -202,7 +202,7 @@ def locked_and_returned(secretary, late, papers):
 def corrected(secretary, papers):
     def valid():
         account = account_in(papers.settings, papers.office, 1)
-        return [one.text for one in final_lines(papers.settings, papers.office, 1, account)]
+        return [one.text for one in final_paragraphs(papers.settings, papers.office, 1, account)]
 
     assert_cannot_submit(secretary)
     secretary.follow(write(secretary, "venue", "Địa điểm: Nhà hát."))

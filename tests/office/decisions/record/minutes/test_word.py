@@ -15,7 +15,11 @@ from hub.errors import UserError
 from office.decisions.record.archive.akoma import debate_xml
 from office.decisions.record.minutes import paper, secrecy, word
 from office.decisions.record.minutes.handouts import record_export
-from office.decisions.record.minutes.rules import fingerprint_line, lines_of, normalize_paragraph
+from office.decisions.record.minutes.rules import (
+    fingerprint_paragraph,
+    lines_of,
+    normalize_paragraph,
+)
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.text.official.document import Paragraph, ReturnedBody
@@ -93,7 +97,7 @@ def test_what_was_added_goes_out_again_and_comes_back_the_same(office_db, accoun
     line, table, picture, _ = (one for one in lines if one.key.startswith("hand:"))
     assert line.runs[:2] == (("Ghi chú: ghi ", ""), ("ghi", "i"))
     assert ("thêm ba ý", "u") in normalize_paragraph(
-        replace(line.paragraph, text=f"Mới. {line.text.replace('hai', 'ba')}")
+        replace(line.block, text=f"Mới. {line.text.replace('hai', 'ba')}")
     ).runs
     assert [one[:4] for one in table.inset.cells] == [(1, 0, 1, 2), (3, 0, 2, 1)]
     assert picture.inset.width == 60
@@ -103,7 +107,7 @@ def test_what_was_added_goes_out_again_and_comes_back_the_same(office_db, accoun
 
 
 def test_a_secret_takes_its_tables_and_pictures_with_it(office_db, account):
-    item = next(one.line for one in minutes(office_db, account).entries if one.line.item)
+    item = next(one.paragraph for one in minutes(office_db, account).entries if one.paragraph.item)
     take(office_db, account, enriched(handed_out(office_db, account), item.text))
     with change(office_db, THE_HUB, 2) as tx:
         secrecy.forget(tx, account.session, [item.item])
@@ -127,7 +131,7 @@ def test_a_file_without_its_keys_is_known_by_its_text_and_assumes_nothing(office
 
 def test_files_of_an_earlier_version_keep_their_marks():
     first = {"type": "Paragraph", "text": "a", "style": "body", "bold": [], "key": ""}
-    assert fingerprint_line(Paragraph("a")) == fingerprint_of(first)
+    assert fingerprint_paragraph(Paragraph("a")) == fingerprint_of(first)
 
 
 def test_a_picture_is_made_small_once():

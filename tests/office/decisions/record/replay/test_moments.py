@@ -119,7 +119,7 @@ def test_between_two_events_the_clock_stands_at_the_time_that_was_asked(past: Pa
 
 def test_a_row_of_ballots_is_one_step_and_the_last_result_comes_first(past: Past) -> None:
     moment = past.moment()
-    kinds = {line.kind.split()[1]: line for line in moment.lines}
+    kinds = {line.kind.split()[1]: line for line in moment.rows}
     assert kinds["ResultDeclared"].number == moment.number
     assert kinds["BallotCast"].count == 63
     assert past.moment(kinds["VoteOpened"].number).steps["next_event"] == kinds["BallotCast"].number
@@ -158,7 +158,7 @@ def test_every_stored_journal_is_looked_back_at_with_few_checkpoints(
                 visitor=visitor, screen=screen, person="A5", event=meeting.number, secret=secret
             )
             moment = moment_on(wound, sought)
-            assert all(map(MomentFormatter(moment, sought, "", "vi").label, moment.lines))
+            assert all(map(MomentFormatter(moment, sought, "", "vi").label, moment.rows))
 
 
 def test_a_sitting_that_was_closed_days_later_ends_with_its_business() -> None:

@@ -78,7 +78,7 @@ def test_only_a_clerk_learns_who_has_cast_a_secret_ballot() -> None:
     cast, uncast = (past.moment(past.last, **TABLET | {"person": who}) for who in ("A5", "A6"))
     assert "ballot" not in past.parts(past.last, **TABLET)["own"]
     assert cast.picture.omitted == uncast.picture.omitted == ("ballot",)
-    assert cast.lines[-1].about == ""
+    assert cast.rows[-1].about == ""
     own = past.parts(past.last, visitor=AS_CLERK, **TABLET)["own"]
     assert set(own["ballot"]) == {"vote", "number", "at", "changes"}
 
@@ -109,7 +109,7 @@ def test_a_closed_time_is_for_the_desk_alone_also_afterwards(wall_stopped: bool)
     shut = past.moment(inside, visitor=AS_ADMINISTRATOR)
     assert shut.picture.withheld == ("" if wall_stopped else "closed")
     assert (shut.scrubber.votes, shut.scrubber.speeches) == ((), ())
-    assert not any("A44" in line.about for line in shut.lines)
+    assert not any("A44" in line.about for line in shut.rows)
 
 
 @pytest.mark.parametrize("screen", Screen)

@@ -34,7 +34,7 @@ def amended(*amendments, draft=DRAFT, edits=()):
         for at, (place, text) in enumerate(amendments)
     ]
     made = revise_draft(pieces_of(draft), matters, edits)
-    was, now = ([one.text for one in side] for side in (pieces_of(draft), made.pieces))
+    was, now = ([one.text for one in side] for side in (pieces_of(draft), made.fragments))
     gone, new = [one for one in was if one not in now], [one for one in now if one not in was]
     return [one[:8] for one in gone], new, [one.why for one in made.points if one.open]
 

@@ -75,7 +75,7 @@ def edits_for(blocks):
 def test_the_edits_give_the_uploaded_text_and_name_its_changed_figures(text, figures):
     edits = edits_for([*parse_blocks(text), CLAUSE.block])
     revised = revise_draft(DRAFT, [], edits)
-    assert "\n".join(piece.text for piece in revised.pieces) == text
+    assert "\n".join(piece.text for piece in revised.fragments) == text
     assert [edit.figures for edit in revised.edits] == figures
 
 
@@ -262,7 +262,7 @@ def test_a_day_that_printing_filled_in_is_nobodys_edit(day):
     first = Edit(number=1, reason="r", by="S1", at=0)
     (edit,) = edits_from([one.block for one in (*above, written)], draft, as_printed, first)
     assert edit.figures == []
-    assert as_printed(revise_draft(draft, [], [edit]).pieces)[-1].text == written.text
+    assert as_printed(revise_draft(draft, [], [edit]).fragments)[-1].text == written.text
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The subject of an act, as its title states it."""
+"""The topic of an act, as its title states it."""
 
 import re
 from itertools import pairwise
@@ -8,7 +8,7 @@ from office.decisions.library.reading.citations import find_citations
 from office.decisions.library.reading.places import PLACES
 from office.decisions.record.resolutions.text.pieces import tidy
 
-MIN_SHARED = 0.3  # of the shorter subject's pairs of words
+MIN_SHARED = 0.3  # of the shorter topic's pairs of words
 _COMMON = re.compile(
     r"(?:trên địa bàn|của hội đồng nhân dân|của hđnd) (?:(?!về |quy định |ban hành ).)*"
     r"|(?:áp dụng từ )?(?:ngày|tháng|năm học|năm|giai đoạn) \d[\d /–-]*|[“”\"]"
@@ -18,10 +18,10 @@ _COMMON = re.compile(
 )
 
 
-def subject_of(title: str) -> str:
+def topic_of(title: str) -> str:
     """Return a title without numbers and without the words that all titles share.
 
-    In a search, those would outrank the subject.
+    In a search, those would outrank the topic.
     """
     for citation in reversed(find_citations(title)):
         if citation.number:
@@ -29,14 +29,14 @@ def subject_of(title: str) -> str:
     return tidy(_COMMON.sub(" ", PLACES.sub("", title.lower()))).strip(" ,")
 
 
-def is_on_subject(act: Act, subject: str, *, has_close_passage: bool) -> bool:
-    """Return whether an act's title shares enough pairs of adjacent words with a subject.
+def is_on_topic(act: Act, topic: str, *, has_close_passage: bool) -> bool:
+    """Return whether an act's title shares enough pairs of adjacent words with a topic.
 
-    `has_close_passage` says that a search for the subject matched the act's text well. That lowers
-    the bar, but is not enough alone, because a long act mentions many subjects.
+    `has_close_passage` says that a search for the topic matched the act's text well. That lowers
+    the bar, but is not enough alone, because a long act mentions many topics.
     """
     in_title, wanted = (
-        set(pairwise(re.findall(r"\w+", words))) for words in (subject_of(act.title), subject)
+        set(pairwise(re.findall(r"\w+", words))) for words in (topic_of(act.title), topic)
     )
     if has_close_passage:
         return bool(in_title & wanted) or act.kind == "law"  # a law's title is too short to compare
