@@ -83,7 +83,6 @@ def find_date_provisions(sections: Sequence[Section]) -> Iterator[tuple[DateProv
 
 
 def _read_rewordings(sections: Sequence[Section]) -> Iterator[Rewording]:
-    """Yield what each of the act's amendments does to the dates of the act that it cites."""
     lines = [line for section in sections if not section.annex for line in section.paragraphs]
     for amendment in read_amendments(lines) if any(map(_MAY_AMEND.search, lines)) else ():
         if cited := amendment.citation:

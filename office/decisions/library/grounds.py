@@ -220,7 +220,6 @@ class _GroundsFinder:
         )
 
     def _relation(self, relation: Relation) -> Ground:
-        """Return the ground for one relation, as far as the audience may learn of it."""
         source, is_open = relation.source, relation.proposed or relation.ambiguous
         if is_open and self._audience.is_public:
             return Ground(self._translate("library.change_proposed"))
@@ -245,7 +244,6 @@ class _GroundsFinder:
         return self._ground(title[:1].upper() + title[1:], source, found, note)
 
     def _action(self, relation: Relation) -> str:
-        """Return the words for what a relation does, such as "repealed by …"."""
         if relation.kind in OWN_DATES:
             day = relation.day if relation.kind == STARTS else relation.until
             return self._translate(f"life.{relation.kind}_on", day=_day(day) if day else "")
@@ -280,7 +278,6 @@ class _GroundsFinder:
         return self._translate("life.ground_link_corrected") if is_corrected else ""
 
     def _ground(self, title: str, key: str, found: Iterable[Excerpt], note: str = "") -> Ground:
-        """Return a ground that quotes the excerpts, or that says why nothing is quoted."""
         notes = [note] if note else []
         if self._audience.may_name(key) and not self._sections_of(key):
             return Ground(title, notes=[self._translate("life.ground_no_text")])

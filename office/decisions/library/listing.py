@@ -41,7 +41,6 @@ def list_acts(office: Engine, settings: Settings) -> list[dict[str, Any]]:
 
 
 def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[dict[str, Any]]:
-    """Search the library, and return the passages in order of rank."""
     question = read_question(raw_query)
     with office.connect() as connection:
         found = search_passages(connection, question, LISTED, settings, patient=True)

@@ -110,7 +110,6 @@ def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
 
 
 def _is_as_read(connection: Connection, id: int) -> bool:
-    """Return whether a relation was read from the text and nobody has corrected it."""
     if not connection.scalar(select(_WAS_READ).select_from(links).where(links.c.id == id)):
         return False
     edits = ((edit.before, edit.after) for edit in history(connection, links, id))

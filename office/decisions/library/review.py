@@ -105,7 +105,6 @@ def load_other_files(connection: Connection, key: str) -> list[str]:
 
 
 def name_acts(connection: Connection, keys: Collection[str]) -> dict[str, str]:
-    """Return each act's number and the start of its title, by key."""
     acts = ActIndex.load(connection, [], keys).by_key
     return {
         key: shorten(f"{act.notation} {act.title}", NAME_LENGTH, placeholder="…")

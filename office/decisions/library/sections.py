@@ -107,7 +107,6 @@ class _Splitter:
         self._announced |= not self._annex and bool(self._last and _ANNOUNCEMENT.search(text))
 
     def leave_article(self) -> None:
-        """End the current article, if there is one, with a section outside the articles."""
         if self.sections[-1].article:
             self.sections.append(Section("", [], self._annex))
 
@@ -122,7 +121,6 @@ class _Splitter:
         return self._starts[at] if at < len(self._starts) else len(self._lines)
 
     def _restarts(self, position: int) -> bool:
-        """Return whether the next article is numbered 1 again."""
         return bool(self._last) and self._articles.get(self._next_start(position)) == "1"
 
     def _begins_regulation(self, position: int) -> bool:
@@ -156,6 +154,5 @@ class _Splitter:
 
 
 def _is_title(text: str) -> bool:
-    """Return whether a line looks like a title rather than a sentence."""
     is_sentence = text.endswith((".", ";", ":")) or text.startswith("|") or mark_in(text)[0]
     return text.isupper() or bool(_DIVISION.match(text)) or not is_sentence

@@ -129,7 +129,6 @@ def index_rest(office: Engine, act: str) -> None:
 
 
 def _load_passages(connection: Connection, act: str) -> list[_Passage]:
-    """Return an act's passages in order, each with its article's heading."""
     query = select(*passages.c["id", "section", "article", "text"]).filter_by(act=act)
     result = []
     headings: dict[int, str] = {}

@@ -32,7 +32,6 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def answer(request: PageRequest) -> Response:
-    """Save a delegate's answer in place of any earlier one, while the form is open."""
     try:
         with write(request.site.office) as connection:
             inquiry = _get_user_inquiry(connection, request)

@@ -62,7 +62,6 @@ def answered_by(connection: Connection, person: str) -> set[int]:
 
 
 def sent_to(connection: Connection, person: str, today: date) -> list[tuple[Inquiry, bool]]:
-    """Return a delegate's latest forms, each with whether they have answered it."""
     answered = answered_by(connection, person)
     received = (
         inquiry for inquiry in inquiries(connection, today, SENT) if inquiry.delegate(person)

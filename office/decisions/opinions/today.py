@@ -37,7 +37,6 @@ def _to_answer(request: PageRequest) -> Iterator[Todo]:
 
 
 def _to_pass_on(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each sent form whose result is neither submitted nor shared."""
     t = partial(text, request.user.language)
     not_passed_on = forms.c.submitted_at.is_(None), forms.c.shared_at.is_(None)
     query = select(*forms.c["id", "question", "deadline"]).where(queries.SENT, *not_passed_on)

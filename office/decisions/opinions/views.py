@@ -57,7 +57,6 @@ def save(request: PageRequest) -> Response:
 
 
 def detail(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show a draft as delegates will see it, and a form that went out with its answers."""
     settings = request.site.auth.settings
     inquiry = _get_inquiry(request.db, request)
     result = result_of(inquiry, queries.answers_to(request.db, inquiry))
@@ -74,7 +73,6 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Take the step that the pressed button names, if the form's stage allows it."""
     name = request.form.get("act", "")
     if name not in STEPS:
         raise NotFound

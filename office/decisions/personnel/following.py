@@ -1,7 +1,4 @@
-"""Keeps the roster's posts in line with the results of elections and reliefs from office.
-
-A result has "fallen" once it is annulled or replaced.
-"""
+"""Keeps the roster's posts in line with the results of elections and reliefs from office."""
 
 from collections.abc import Collection
 from contextlib import suppress
@@ -115,7 +112,6 @@ def _declarer(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUse
 
 
 def _annuller(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
-    """Return who annulled a vote, or declared the one that replaced it."""
     if later := results_of(meeting).replaced_by(vote):
         return _declarer(site, number, meeting, later[-1])
     return _author(site, number, event.c.number == meeting.votes[vote].annulled_event)

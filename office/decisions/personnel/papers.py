@@ -150,7 +150,6 @@ def _bases(session: Session) -> tuple[str, str]:
 
 
 def _verb(decision: Decision) -> str:
-    """Return the words for a decision's action, to be followed by its post."""
     verb = say(f"personnel.verb_{decision.action}")
     has_noun = decision.office is Office.DELEGATE or decision.action is Action.RESIGN
     return verb if has_noun else say("personnel.verb_of_post", verb=verb)

@@ -37,8 +37,6 @@ IN_DOSSIER = {Kind.SUBMISSION: "submission", Kind.DRAFT_RESOLUTION: "draft"}
 
 
 class Answer(NamedTuple):
-    """An authority's answer to a request for ratification, about one person."""
-
     ratified: bool
     document: str
     day: str
@@ -210,7 +208,6 @@ class PersonnelBusiness:
         return found
 
     def _load_matters(self, connection: Connection) -> list[Matter]:
-        """Return a matter for each item that announces personnel business or has decisions."""
         titles = {item.id: item.title for item in self._items}
         announced = (
             item.id
@@ -231,7 +228,6 @@ class PersonnelBusiness:
         return matters
 
     def _add_resolutions(self, connection: Connection, matter: Matter) -> None:
-        """Fill in a matter's filed drafts, the items that can take one, and what needs one."""
         items = {item.id: item for item in self._items}
         standing = {decision.key for decision in matter.decisions}
         query = select(filings).filter_by(session=self.number, source=matter.item)

@@ -75,7 +75,6 @@ def next_steps(request: PageRequest, business: PersonnelBusiness) -> Iterator[To
 def _resolution_steps(
     request: PageRequest, business: PersonnelBusiness, matter: Matter
 ) -> Iterator[Todo]:
-    """Yield the next step for a matter's resolution: to draft it, redraft it, or vote on it."""
     is_open = business.meeting.session.stage is not Stage.CLOSED
     anchor = f"m{matter.key}"
     # An election's resolution needs no draft: its text follows from the result.
@@ -104,7 +103,6 @@ def _ratification_steps(
 
 
 def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
-    """Yield the user's recent sessions that are loaded or may have personnel business."""
     sessions = request.site.sessions
     schedule, loaded = sessions.schedule(), sessions.meetings()
     for number in sorted(schedule.plenary):

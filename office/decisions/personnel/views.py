@@ -195,7 +195,6 @@ def update_roster(
 
 
 def answer(request: PageRequest) -> Response:
-    """Note or correct what the authority has answered about one person."""
     context, business = load(request)
     asked = {
         decision.key: (decision, sent)

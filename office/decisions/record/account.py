@@ -200,7 +200,6 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def had_suspensions(self) -> bool:
-        """Whether any delegate was suspended during the session."""
         kinds = {change.kind for roll in self.rolls.values() for change in roll.changes}
         return "suspended" in kinds or any(roll.suspended for roll in self.rolls.values())
 
@@ -260,5 +259,4 @@ def substitutes_at(sitting: SittingRecord) -> set[str]:
 
 
 def to_local_time(moment: str) -> datetime:
-    """Convert an ISO timestamp of an export to the hall's local time."""
     return localtime(round(datetime.fromisoformat(moment).timestamp() * 1_000_000))

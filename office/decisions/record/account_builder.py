@@ -65,8 +65,6 @@ OF_ITEMS = frozenset({"ItemStarted", "ItemFinished", "ItemDropped"})
 
 
 class AccountBuilder:
-    """Collects a journal's events, in order, and then builds the session's account."""
-
     def __init__(self) -> None:
         self.chronicle = Chronicle()
         self._rolls = RollKeeper()
@@ -482,7 +480,6 @@ def _amended(
 
 
 def _amendments(meeting: Meeting, visible_events: frozenset[int]) -> Iterator[AmendmentRecord]:
-    """Yield the amendments whose proposal is among the visible events."""
     for amendment in meeting.procedure.amendments.values():
         if int(amendment.id) in visible_events:
             vote = vote_about(meeting, of_amendment(amendment))

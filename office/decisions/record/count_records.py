@@ -20,7 +20,6 @@ from office.text.official.document import DOTS, Paragraph, Table
 
 
 def counted_in(meeting: Meeting, export: Export) -> dict[str, dict[str, tuple[Counted, ...]]]:
-    """Return the counting record of each declared secret ballot, by language and vote."""
     ids = [
         vote.id for vote in export.votes if vote.form in SECRET and vote.stage is VoteStage.DECLARED
     ]
@@ -33,7 +32,6 @@ def counted_in(meeting: Meeting, export: Export) -> dict[str, dict[str, tuple[Co
 
 
 def sheets_in(meeting: Meeting, export: Export) -> dict[str, dict[str, SheetWords]]:
-    """Return the wording of each ballot on persons in an export, by language and vote."""
     votes = [meeting.votes[vote.id] for vote in export.votes if vote.sheet]
     return {
         language: {vote.id: _sheet_words(meeting, vote, language) for vote in votes}
@@ -42,7 +40,6 @@ def sheets_in(meeting: Meeting, export: Export) -> dict[str, dict[str, SheetWord
 
 
 def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
-    """Return a ballot's title and, once it is declared, its people, outcomes and vacancies."""
     title = heading_of(meeting, vote, language)
     if vote.sheet_result is None or vote.stage is not VoteStage.DECLARED:
         return SheetWords(title=title)

@@ -65,7 +65,6 @@ def whole_account_since(settings: Settings, office: Engine, session: int, digest
 
 
 def _read_options(settings: Settings, office: Engine, session: int, part: Part) -> ReadOptions:
-    """Return where a session's record is, and which of its items are secret now."""
     with office.connect() as connection:
         secret = frozenset(
             connection.scalars(select(paper_items.c.item).filter_by(session=session))

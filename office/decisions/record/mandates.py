@@ -49,7 +49,6 @@ class RollKeeper:
         self._pending.clear()
 
     def _changes(self, step: Step, serving: frozenset[str]) -> Iterator[MandateChange]:
-        """Yield the mandates that this event began, ended, suspended or reinstated."""
         total = total_delegates(step.after)
         suspended = set(suspended_delegates(step.after))
         for person in (serving ^ self._serving) | suspended.symmetric_difference(self.suspended):

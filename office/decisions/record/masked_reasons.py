@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import asdict, replace
 
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.text.privacy.private_details import mask_private
 
 REASONS = ("reason", "repeat_reason")
@@ -21,7 +21,6 @@ def masked_account(account: Account) -> Account:
 
 
 def mask_reasons[T](value: T) -> T:
-    """Return an event or an export with the private details in its reasons masked."""
     result: Any = value
     if isinstance(value, Struct):
         result = replace(value, **mask_reasons(asdict(value)))
@@ -35,8 +34,11 @@ def mask_reasons[T](value: T) -> T:
     return result  # type: ignore[no-any-return]
 
 
-def masked_paragraph(paragraph: DraftLine) -> DraftLine:
-    """Return a paragraph with its private details masked. One that held any loses its formatting."""
+def masked_paragraph(paragraph: DraftParagraph) -> DraftParagraph:
+    """Return a paragraph with its private details masked.
+
+    One that held any loses its formatting.
+    """
     words = mask_private(paragraph.text)
     return (
         paragraph

@@ -35,8 +35,6 @@ _BROKEN_NUMBER = re.compile(r"(/[A-ZĐ]{2,4}-) (?=[A-ZĐ]{2})")
 
 
 class Extracted(NamedTuple):
-    """A file's paragraphs, and whether any page is a scan or has a doubtful secrecy mark."""
-
     paragraphs: list[str]
     scanned: bool = False
     doubtful: bool = False

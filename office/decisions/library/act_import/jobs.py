@@ -1,7 +1,6 @@
 """The background jobs that import uploaded acts.
 
-One job for each upload unpacks it into the queue. A single job reads the queue, file by file. Its
-`place` is the upload's id and its position in the archive.
+One job for each upload unpacks it into the queue. A single job reads the queue, file by file.
 """
 
 from contextlib import suppress
@@ -58,7 +57,10 @@ _NEXT = select(queued_files).filter_by(state=WAITING).order_by(queued_files.c.id
 def add_to_queue(
     connection: Connection, user: ActingUser, member: Piece, digest: str | None = None
 ) -> None:
-    """Queue a stored file, or record why a member is refused. Either replaces an earlier failure."""
+    """Queue a stored file, or record why a member is refused.
+
+    Either replaces an earlier failure.
+    """
     if _is_queued(connection, member):
         return
     path = "/".join(map(safe_name, member.path.split("/")[-5:]))
@@ -120,7 +122,6 @@ def _unpack(job: Job, upload: StoredUpload, whole: Piece) -> None:
 
 
 def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -> None:
-    """List an upload among the failed files, because its job has stopped."""
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
@@ -215,7 +216,6 @@ def _reset_attempts(connection: Connection, *_: object) -> None:
 
 
 def _discard(job: Job[FilesArgs]) -> None:
-    """Delete the stored files of a cancelled import."""
     discard(job.office, job.settings, job.args.files)
 
 

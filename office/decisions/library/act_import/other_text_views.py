@@ -1,7 +1,4 @@
-"""Shows another text under a known number beside the act's own, and takes the clerk's choice.
-
-The clerk keeps the current text, takes the other one, or keeps both as separate acts.
-"""
+"""Shows another text under a known number beside the act's own, and takes the clerk's choice."""
 
 from collections.abc import Sequence
 

@@ -63,8 +63,6 @@ class Pending(NamedTuple):
 
 
 class WaitingText(NamedTuple):
-    """Another text under a known act's number, about which a clerk has yet to decide."""
-
     id: int
     file_name: str
     act_name: str
@@ -123,7 +121,6 @@ def load_waiting(connection: Connection, page: Paginator) -> list[WaitingText]:
 
 
 def load_own(connection: Connection, pending: Pending, page: Paginator) -> list[DoubtfulResolution]:
-    """Return the sessions' resolutions that fall on this page, after the waiting texts."""
     offset = max(page.offset - pending.texts, 0)
     size = max(page.offset + page.size - pending.texts, 0) - offset
     query = select(*own_readings.c["id", "doubts"]).where(DOUBTFUL_OWN).order_by(own_readings.c.id)

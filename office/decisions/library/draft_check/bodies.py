@@ -98,7 +98,6 @@ def load_bodies(connection: Connection, day: date) -> BodyFinder:
 
 
 def _national_bodies() -> Iterator[AbolishedBody]:
-    """Yield the ministries, departments, provinces and district bodies that ended in 2025."""
     for successor, names in reform.PORTFOLIOS.items():
         for name in names:
             for kind in ("Bộ", "Sở"):

@@ -117,7 +117,6 @@ def check_text(
 def _check_references(
     library: Library, references: list[Reference], issuer: str
 ) -> list[CitedPlace]:
-    """Look up each cited act or place, and collect the quotes that cite the same one."""
     found: dict[tuple[object, ...], CitedPlace] = {}
     for citation, place, attached, quote in references:
         acts, name = library.find(citation, issuer), _name(citation)
@@ -176,7 +175,6 @@ def _compare(library: Library, mentions: Mentions, issuer: str) -> Iterator[Comp
 def _compare_act(
     library: Library, mentions: Mentions, act: Act, name: str, changes: list[Amendment]
 ) -> Iterator[Comparison]:
-    """Yield each changed place once, with all that the draft does to it."""
     before = library.text(act)
     after = before.amended(changes, "")
     located = [(before.annex_of(change.place, change.attached), change) for change in changes]

@@ -170,7 +170,6 @@ class Mentions:
                     yield body, Quote(text, start, end)
 
     def _instruction_of(self, change: Amendment) -> Quote:
-        """Return the paragraph that orders an amendment, with its places marked."""
         text = self.paragraphs[change.positions.start]
         run = PLACES.search(text, len(text) - len(_without_number(text)))
         return Quote(text, *run.span()) if run else Quote(text)
@@ -179,7 +178,6 @@ class Mentions:
 def _missing_places(
     act_text: ActText, section: Section, text: str
 ) -> Iterator[tuple[Place, Quote]]:
-    """Yield the places that a paragraph cites as "… này" and that the act lacks."""
     for run in PLACES.finditer(text):
         if not (this := _THIS.match(text, run.end())):
             continue
@@ -197,7 +195,6 @@ def _without_number(text: str) -> str:
 
 
 def _is_instruction(text: str) -> bool:
-    """Return whether a paragraph orders a change to another text."""
     return bool(as_instruction(_without_number(text)))
 
 

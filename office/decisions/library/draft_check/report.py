@@ -1,7 +1,4 @@
-"""Turns the findings into a report, the same for the office's pages and the tablet.
-
-A `Piece` is some text and whether it is highlighted.
-"""
+"""Turns the findings into a report, the same for the office's pages and the tablet."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -145,12 +142,10 @@ class Reporter:
         return Entry(_join(act.number, act.title), note, act.key)
 
     def _status(self, act: Act, place: Place, annex: int | None = None) -> str:
-        """Return a place's status, with its causes and the proposals that would change it."""
         territory = act.territory and self._text("territory", name=act.territory)
         return _join(*self._reasons(act.force(place, annex), place, act.key), territory)
 
     def _reasons(self, force: Force, place: Place, key: str = "") -> Iterator[str]:
-        """Yield the phrases that explain a status: its causes, doubts and lapsed acts."""
         if force.status not in {effect_of(change, place) for change in force.changes}:
             yield self._status_label(force.status)
         if force.status == "not_yet" and force.starts:
@@ -177,7 +172,6 @@ class Reporter:
             yield f"{lapse.number}: {reason}"
 
     def _occurrences(self, quotes: Sequence[Quote]) -> str:
-        """Return a note of how many quotes there are, if not all are shown."""
         return self._text("occurrences", count=len(quotes)) if quotes[MAX_QUOTES:] else ""
 
     def _status_label(self, status: str) -> str:

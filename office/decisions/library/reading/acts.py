@@ -202,14 +202,12 @@ def _annex_label(sections: Sequence[Section], body: Sequence[str], day: date | N
 
 
 def _cites(paragraphs: Sequence[str], number: str) -> bool:
-    """Return whether the paragraphs cite this number, apart from the label of an annex."""
     serial = number.partition("/")[0].lstrip("0")
     texts = (text for text in paragraphs if f"{serial}/" in text and not _ATTACHED.search(text))
     return any(cited.number == number for text in texts for cited in find_citations(text))
 
 
 def _enacting_body(statements: Sequence[str]) -> str:
-    """Return the body that "Nghị quyết này được … thông qua" names, or ""."""
     subjects = (re.split(r"Nghị quyết này (?:đã )?được ", text)[1:] for text in statements)
     return next(filter(None, (issuer_at(words[0]) for words in subjects if words)), "")
 

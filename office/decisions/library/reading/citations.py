@@ -118,7 +118,6 @@ def _numbers_law(paragraph: str, law: Citation, citation: Citation) -> bool:
 
 
 def _numbered(paragraph: str) -> Iterator[Citation]:
-    """Yield the acts that a paragraph cites by number."""
     for match in _NUMBERED.finditer(paragraph) if _MAY_CITE.search(paragraph) else ():
         number = normalize_number(match["number"])
         kind = KINDS.get((match["kind"] or "").lower()) or kind_of_number(number)
@@ -127,7 +126,6 @@ def _numbered(paragraph: str) -> Iterator[Citation]:
 
 
 def _named(paragraph: str) -> Iterator[Citation]:
-    """Yield the laws and ordinances that a paragraph cites by name."""
     for match in _LAW.finditer(paragraph):
         rest = paragraph[match.end() : match.end() + CONTEXT]
         name = (_AMENDING_NAME_END if _AMENDING_LAW.match(rest) else _NAME_END).split(rest, 1)[0]

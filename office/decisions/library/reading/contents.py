@@ -91,7 +91,6 @@ class _Headings:
         return dotted or repeated or labelled + paged + elsewhere >= 2
 
     def _others(self, entry: _Entry) -> list[_Entry]:
-        """Return the other entries with the same unit and number."""
         # A bound, so that a text which repeats one heading is still read quickly.
         return [other for other in self._named[entry.name][:20] if other is not entry]
 
@@ -119,7 +118,6 @@ def _most(answers: Sequence[bool]) -> bool:
 
 
 def _entry_at(paragraphs: Sequence[str], position: int) -> _Entry | None:
-    """Read the paragraph at a position as an entry, if it begins like a heading."""
     if not (match := _ENTRY.match(text := paragraphs[position])):
         return None
     rest = text[match.end() :]

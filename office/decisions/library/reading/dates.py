@@ -37,7 +37,6 @@ def own_statements(paragraphs: Sequence[str]) -> list[str]:
 
 
 def adoption_day(statements: Sequence[str]) -> date | None:
-    """Return the day on which the act says that it was adopted."""
     for text in reversed(statements):
         enacted = re.search(
             r"Nghị quyết này[^.]{0,80}?được (?:Hội|HĐND|Quốc hội|.. ban|thông qua|.ỳ họp)", text
@@ -48,7 +47,6 @@ def adoption_day(statements: Sequence[str]) -> date | None:
 
 
 def effective_day(statements: Sequence[str], adopted: date | None) -> date | None:
-    """Return the day on which the act says that it takes effect."""
     # A date that was filled in by hand keeps the dots of its blank.
     texts = (re.sub(r"(ngày|tháng) [.…]*(\d+)[.…]* ", r"\1 \2 ", text) for text in statements)
     fragments = [Piece("", Paragraph(text)) for text in texts]

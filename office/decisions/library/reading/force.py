@@ -53,8 +53,6 @@ _ANNEXED = re.compile(r"phụ lục|danh mục|danh sách", re.IGNORECASE)
 
 
 class ForceReading(NamedTuple):
-    """What an act says about its own force and about that of other acts."""
-
     effective: date | None
     expires: date | None  # the last day in force
     part_dates: list[PartDate]
@@ -69,7 +67,6 @@ class ForceReading(NamedTuple):
 
 
 def statements_on_itself(sections: Sequence[Section]) -> list[str]:
-    """Return the paragraphs before the annexes in which an act speaks of itself."""
     body = [text for section in sections if not section.annex for text in section.paragraphs]
     quoted = quoted_positions(body)
     return dates.own_statements([text for at, text in enumerate(body) if at not in quoted])
@@ -109,7 +106,6 @@ class _ForceReader:
         self._lead_ins = {sentence.lead_in for sentence in self._sentences}
 
     def read(self) -> ForceReading:
-        """Return the act's days, the days of its parts, its relations and the questions."""
         days = (statement.as_part_date() for statement in self._parts if self._differs(statement))
         asked = [self._question(sentence, found) for sentence, found in self._with_findings()]
         readings = [self._reading(*pair) for pair in zip(self._sentences, asked, strict=True)]

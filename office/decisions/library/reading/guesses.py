@@ -1,6 +1,7 @@
 """Guesses what an act does to others that it names in words that the parser did not understand.
 
-The words only choose its kind, so even an unforeseen phrasing leaves a proposal for a clerk.
+The words only choose the kind of relation, so even an unforeseen phrasing leaves a proposal for a
+clerk.
 """
 
 import re
@@ -167,7 +168,6 @@ def _is_unexplained(
 
 
 def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelation:
-    """Return the relation that a sentence most likely makes with a cited act."""
     citation = replace(citation, kind=citation.kind or kind_of_number(citation.number))
     before = words[: citation.start].rpartition(";")[2]
     kind = _kind(f"{sentence.lead_in.bare} {words}" if sentence.lead_in else words)

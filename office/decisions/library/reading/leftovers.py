@@ -174,7 +174,6 @@ class _Parser:
         self._kinds = {relation.kind for relation in self._relations}
 
     def parse(self) -> tuple[list[str], list[CitedTitle]]:
-        """Return the runs of words that stay unmarked, and the possible titles of cited acts."""
         self._coverage.take_quotations()
         predicates = [*self._times(), *self._verbs(provisions.PASSIVE)]
         for match in (*predicates, *self._verbs(provisions.VERB_RUN), *self._places()):

@@ -56,7 +56,6 @@ class Statement(NamedTuple):
         return bool(_SINGLED_OUT.search(self.timing.subject))
 
     def as_part_date(self) -> PartDate:
-        """Return the statement as the days of a part, with the sentence that gives them."""
         lead_in = self.sentence.lead_in
         passage = f"{lead_in.text if lead_in else ''} {self.sentence.text}".strip()
         _, part, places = self.subject

@@ -115,7 +115,6 @@ def spell_out(words: str, place: Place) -> str:
 
 
 def _articles_of(chapters: set[str], sections: Sequence[Section], attached: bool) -> list[Place]:
-    """Return the articles of these chapters, in the act or in its attached regulation."""
     places, chapter = [], ""
     for section in (section for section in sections if bool(section.annex) == attached):
         if section.article and chapter in chapters:

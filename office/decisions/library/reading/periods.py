@@ -123,7 +123,6 @@ def read_period(
 
 
 def find_periods(sections: Sequence[Section]) -> list[Period]:
-    """Return the sentences of an act's articles that say until when a policy applies."""
     articles = [section for section in sections if section.article]
     dated = [each for each in articles if any(map(_MAY_HAVE_PERIOD.search, each.paragraphs))]
     if not dated or _PROJECT.search(" ".join(articles[0].paragraphs[:2])):

@@ -83,7 +83,6 @@ def _expand(run: str) -> list[Place]:
 
 
 def _units(run: str) -> list[tuple[str, str]]:
-    """Return the unit and number of each item in a list of places, with ranges filled in."""
     units: list[tuple[str, str]] = []
     unit = first = ""
     for token in _TOKEN.findall(re.sub(_THROUGH, " đến ", run)):

@@ -112,7 +112,6 @@ def order_in(words: str) -> tuple[str, str]:
 
 
 def passive_kind(sentence: str) -> str:
-    """Return the kind of relation that a passive like "… hết hiệu lực" makes, or ""."""
     match = PASSIVE.search(sentence)
     if not match or _CONDITION.match(sentence) or _TIME_CLAUSE.search(sentence, 0, match.start()):
         return ""

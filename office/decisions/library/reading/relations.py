@@ -124,7 +124,6 @@ class _SectionReader:
                 yield from ((sentence, found) for found in self._read_sentence(sentence, level))
 
     def _read_sentence(self, sentence: str, level: int) -> Iterator[ProposedRelation]:
-        """Yield a sentence's relations, and remember it if it leads in to a list."""
         bare = blank_asides(sentence)
         has_verb = order_in(bare)[0] or passive_kind(bare)
         if not (has_verb or self._listed or self._subject):

@@ -64,7 +64,6 @@ def own_sentences(sections: Sequence[Section]) -> list[Sentence]:
 
 
 def _sentences_of(section: Section) -> Iterator[Sentence]:
-    """Yield a section's unquoted sentences, each with the lead-in of its list."""
     quoted = quoted_positions(section.paragraphs)
     place = Place(section.article)
     lead_in: Sentence | None = None

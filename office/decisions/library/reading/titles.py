@@ -42,7 +42,6 @@ def sentence_case(title: str, paragraphs: Sequence[str], issuer: str) -> str:
 
 
 def _spellings(paragraphs: Sequence[str], wanted: set[str]) -> Spellings:
-    """Count how the text capitalises the wanted words, by their neighbours."""
     text = "\n".join(paragraph for paragraph in paragraphs if not paragraph[:40].isupper())
     tokens = _TOKEN.findall(f"{text[:SAMPLE]}\n")
     spellings: Spellings = defaultdict(Counter)
@@ -56,7 +55,6 @@ def _spellings(paragraphs: Sequence[str], wanted: set[str]) -> Spellings:
 
 
 def _spell(spellings: Spellings, before: str, word: str, after: str) -> str:
-    """Return a word's most frequent spelling between these neighbours."""
     seen = (
         spellings[before, word, after] or spellings[before, word, ""] + spellings["", word, after]
     )

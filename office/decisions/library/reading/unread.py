@@ -169,12 +169,10 @@ def _is_coming(words: str, time: re.Match[str], days: Days) -> bool:
 
 
 def _cites_act(words: str) -> bool:
-    """Return whether the words cite an act by its number or year."""
     return any(citation.number or citation.year for citation in find_citations(words))
 
 
 def _lists_acts(lead_in: str) -> bool:
-    """Return whether a lead-in announces a list of acts."""
     return bool(re.search(rf"{_ACT}(?! này| số)|văn bản|^[\w ]{{0,25}}:$", lead_in, re.IGNORECASE))
 
 

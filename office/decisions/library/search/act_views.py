@@ -25,7 +25,6 @@ MY_ACTS = "/my/acts"
 
 
 def own_act(request: PageRequest) -> Response:
-    """Show an act on a delegate's own page, with the grounds of a status if they are asked for."""
     language = request.user.language
     grounds = _grounds(request, language) if "grounds" in request.query else None
     return render(
@@ -35,7 +34,6 @@ def own_act(request: PageRequest) -> Response:
 
 @json_errors
 def tablet_act(request: PageRequest) -> Response:
-    """Return an act, one of its sections or the grounds of a status as JSON."""
     if "grounds" in request.query:
         return json_response(to_builtins(_grounds(request, screen_language(request))))
     only = request.query.get("section", "")
@@ -64,7 +62,7 @@ def _grounds(request: PageRequest, language: str) -> Grounds:
     audience = Audience(
         language,
         lambda key, excerpt: f"{MY_ACTS}/{key}#{section_anchor(excerpt.section)}",
-        may_read=partial(_may_read, request.db, request),
+        may_read=partial(_may_read, request),
     )
     act = _get_act(request)
     return load_grounds(request.db, act, request.query["grounds"], audience)

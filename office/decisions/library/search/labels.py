@@ -33,7 +33,6 @@ def place_label(language: str, article: str, annex: int) -> str:
 
 
 def status_label(language: str, act: Act) -> str:
-    """Return the act's status, with what has become of the acts that it amends."""
     force = act.force()
     return joined(_badge(language, act, "", force), *_lapses(language, force))
 
@@ -52,7 +51,6 @@ def _badge(language: str, act: Act, place: str, force: Force) -> str:
 
 
 def _status(language: str, force: Force) -> str:
-    """Return the words for a status, with its limits or the day on which the act starts."""
     status = text(language, status_key(force.status))
     if force.status != "not_yet" or not force.starts:
         return ", ".join((status, *limit_labels(language, force.limits)))
@@ -64,7 +62,6 @@ def limit_labels(language: str, limits: Iterable[Limit]) -> list[str]:
 
 
 def _lapses(language: str, force: Force) -> list[str]:
-    """Return a label for each related act that has lost its force."""
     return [
         f"{lapse.number}: {_changed_by(language, lapse.cause)}"
         if lapse.cause
@@ -83,7 +80,6 @@ def change_label(language: str, relation: Relation) -> str:
 
 
 def _changed_by(language: str, relation: Relation) -> str:
-    """Return words such as "repealed by", with the number of the acting act."""
     by = (relation.by.notation or relation.by.title) if relation.by else ""
     return f"{text(language, f'resolutions.by_{relation.kind}')} {by}"
 

@@ -61,7 +61,6 @@ class Similarities:
 
 
 def count_unencoded(office: Engine, settings: Settings) -> int:
-    """Return how many passages the installed model has yet to read."""
     model = model_folder(settings, "similarity")
     if model is None:
         return 0

@@ -133,7 +133,6 @@ def prefer_in_force(found: list[Passage], ended: Container[Passage]) -> list[Pas
 
 
 def _named_numbers(question: Question) -> list[str]:
-    """Return the terms of the acts that the question names by their numbers."""
     whole = [phrase for phrase in question.exact if phrase[0].isdigit()]
     numbers = whole or _ACT_NUMBER.findall(" ".join(question.words))
     return [number_terms(number)[-1] for number in numbers[:3]]
@@ -178,7 +177,6 @@ def _score(
 
 
 def _is_named(row: _Candidate, numbers: list[str]) -> bool:
-    """Return whether a passage belongs to an act that the question names by number."""
     return any(f" {number} " in row.terms for number in numbers)
 
 
@@ -228,7 +226,6 @@ def _diversify(matches: list[_Match]) -> list[_Match]:
 
 
 def _passage(scorer: Scorer, match: _Match) -> Passage:
-    """Turn a match into a result that quotes from its best paragraph."""
     row = match.row
     is_similar = match.meaning >= GOOD_SIMILARITY and not scorer.question.exact
     paragraphs = row.text.split("\n")

@@ -126,7 +126,6 @@ def _result(
 
 
 def _passage_json(language: str, match: ActMatch) -> dict[str, object]:
-    """Return the fields by which a tablet shows a matching provision and opens its act there."""
     act, passage, hit = match.act, match.passage, match.hit(language)
     return {
         "key": act.key,

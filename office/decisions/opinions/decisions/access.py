@@ -23,7 +23,6 @@ class Access:
 
     @cached_property
     def bodies(self) -> dict[str, Body]:
-        """The bodies that may decide in writing today, by key."""
         return queries.deciding_bodies(self.connection, self.request.today)
 
     def organized_bodies(self) -> dict[str, Body]:
@@ -40,7 +39,6 @@ class Access:
         return bodies.get(decision.body.key, decision.body)
 
     def organizes(self, decision: Decision) -> bool:
-        """Return whether the user may run a decision: edit, send, declare and annul it."""
         return may_organize(self.request, self.body_of(decision))
 
     def is_member(self, decision: Decision) -> bool:

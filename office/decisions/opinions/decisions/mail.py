@@ -31,13 +31,11 @@ def mailing(decision: Decision) -> Mailing:
 def ask_members(
     connection: Connection, settings: Settings, decision: Decision, occasion: str, now: int
 ) -> None:
-    """Mail a request or a reminder to the members who have not voted."""
     silent = silent_members(decision, queries.current_ballots(connection, decision))
     mailing(decision).send(connection, settings, occasion, silent, localtime(now).date())
 
 
 def announce_void(connection: Connection, settings: Settings, decision: Decision, now: int) -> None:
-    """Write to everybody who was asked that the ballot is withdrawn or its result annulled."""
     mailing(decision).send(connection, settings, VOID, decision.roster, localtime(now).date())
 
 

@@ -75,7 +75,6 @@ def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
-    """Return a resolution's grounds: the law, the regulations, any submission, and the vote."""
     tie = say("decisions.text_by_tie") if result.tie_broken else ""
     day = _day(decision.declared_at)
     cited = _plain(decision.submission or "").removeprefix("Xét ").rstrip(".;, ")
@@ -88,7 +87,6 @@ def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
 
 
 def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> list[str]:
-    """Return the notice's facts: what was asked, the figures, each ballot, and the outcome."""
     rows = []
     for member in decision.roster:
         ballot = ballots.get(member.id)
@@ -120,7 +118,6 @@ def _form_and_receipt(ballot: Ballot) -> str:
 
 
 def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
-    """Return the notice's text: the members' remarks, then the closing sentence."""
     lines = [
         f"- {_plain(member.name)}: {_plain(ballots[member.id].remark)}"
         for member in decision.roster

@@ -58,6 +58,5 @@ def ballots_by_decision(connection: Connection, ids: list[int]) -> dict[int, dic
 
 
 def deciding_bodies(connection: Connection, day: date) -> dict[str, Body]:
-    """Return the Standing Committee and the committees on a day, by key."""
     kinds = (BodyKind.STANDING, BodyKind.COMMITTEE)
     return {key: body for key, body in list_bodies(connection, day).items() if body.kind in kinds}

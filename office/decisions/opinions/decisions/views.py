@@ -55,7 +55,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _list_row(item: Decision | Inquiry, now: int) -> SievedRow[Decision | Inquiry]:
-    """Return what the list searches and sorts a vote or an opinion form by."""
     stage = f"decisions.stage_{item.stage(now)}"
     body = item.body.name if isinstance(item, Decision) else ""
     return SievedRow(item, (item.question, body), stage if stage in TABS else TABS[-1], body)
@@ -153,7 +152,6 @@ def download(request: PageRequest) -> Response:
 
 
 def search_hits(request: PageRequest) -> Iterator[Hit]:
-    """Yield the decisions that the user may read, for the office's search."""
     readable = Access(request.db, request).readable()
     for decision in readable:
         stage, path = decision.stage(request.now), f"{OFFICE_PATH}/{decision.id}"

@@ -63,7 +63,6 @@ def _legend(context: AnnexContext) -> Paragraph:
 
 
 def _entries(context: AnnexContext, sitting: SittingRecord) -> Entries:
-    """Return how each delegate of that sitting attended, and each substitute who came."""
     recorded = {entry.person: entry for entry in sitting.attendance}
     people = context.account.rolls[sitting.id].delegates | substitutes_at(sitting)
     return {person: recorded.get(person) for person in people}
@@ -72,7 +71,6 @@ def _entries(context: AnnexContext, sitting: SittingRecord) -> Entries:
 def _delegate_table(
     context: AnnexContext, people: list[str], sittings: list[SittingRecord], entries: list[Entries]
 ) -> Table:
-    """Return the table with a row for each person and a sign for each sitting."""
     rows = []
     for number, person in enumerate(people, 1):
         signs = (
@@ -109,7 +107,6 @@ def _kind(entry: AttendanceRecord | None) -> str:
 def _remarks(
     context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
 ) -> Iterator[str]:
-    """Yield whom a person stood in for, their reason, and any change of their mandate."""
     if entry and (whom := context.account.represented_by(person, sitting.id)):
         yield context.translate("annexes.stands_in", whom=whom)
     if entry and entry.reason:

@@ -75,7 +75,6 @@ def _sheet(context: AnnexContext, sheet: SheetRecord) -> Iterator[TableRow]:
 
 
 def _public(context: AnnexContext, vote: VoteRecord) -> Iterator[TableRow]:
-    """Yield the rows for the press: one for each person or matter that was voted on."""
     lines: dict[tuple[str, str], list[str]] = {}
     for _, name, choice, count, part, outcome in _counts(context, vote):
         lines.setdefault((str(name or vote.title), str(outcome)), []).append(

@@ -1,7 +1,7 @@
 """Submits true extracts of the issued minutes for signature, and takes back outdated ones.
 
-It goes out as a paper whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part
-identifies the minutes and corrections that it quotes.
+An extract's subject is `extract:SESSION:ITEM:VOTE:EDITION`; the last part identifies the minutes
+and corrections that it quotes.
 """
 
 import re

@@ -35,7 +35,6 @@ def _cut(words: str, size: int, room: float) -> str:
 
 
 def _chart(chart: Chart) -> Image.Image:
-    """Draw a horizontal bar chart, scaled to its longest bar."""
     picture = Image.new("L", (WIDTH, ROW * len(chart.bars) + 10), WHITE)
     pen, longest = ImageDraw.Draw(picture), max(value for _, value, _ in chart.bars) or 1
     for place, (label, value, words) in enumerate(chart.bars):

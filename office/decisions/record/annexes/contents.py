@@ -84,7 +84,6 @@ class AnnexContext:
         return text(self.language, key, **values)
 
     def heads(self, names: str) -> tuple[str, ...]:
-        """Return column headings for names that are separated by spaces."""
         return tuple(self.translate(f"annexes.head_{name}") for name in names.split())
 
     def table(self, heads: str, rows: Iterable[TableRow], widths: Sequence[float] = ()) -> Table:
@@ -123,5 +122,4 @@ def format_time(moment: str | None) -> str:
 
 
 def number_rows(rows: Iterable[TableRow]) -> list[TableRow]:
-    """Put a running number before each row."""
     return [(number, *row) for number, row in enumerate(rows, 1)]

@@ -1,7 +1,4 @@
-"""The extract of a decision: the minutes' own words on one item and its vote, and no others.
-
-An extract is true (certified) only if it quotes issued minutes; otherwise it is marked as a draft.
-"""
+"""The extract of a decision: the minutes' own words on one item and its vote, and no others."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -13,8 +10,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from office.decisions.record.account import Account, Decision
 from office.decisions.record.annexes.files import sheet_of
-from office.decisions.record.drafting import DraftLine
-from office.decisions.record.drafting.lines import as_clause
+from office.decisions.record.drafting.lines import DraftParagraph, as_clause
 from office.papers.outgoing.operations import State
 from office.papers.outgoing.store import list_papers
 from office.papers.outgoing.tables import OutgoingPaper, outgoing, signers
@@ -74,7 +70,7 @@ def file_name(account: Account, decision: Decision) -> str:
 def extract_of(
     account: Account,
     decision: Decision,
-    paragraphs: Sequence[DraftLine],
+    paragraphs: Sequence[DraftParagraph],
     source: IssuedMinutes,
     language: str,
 ) -> Official:
@@ -106,7 +102,6 @@ def places_of(account: Account, source: IssuedMinutes, language: str) -> Places:
 
 
 def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
-    """Return the minutes' number and date, as values for a catalogue text."""
     assert minutes.day is not None, "issued minutes have their day"
     return {"number": minutes.notation, "day": dated(minutes.day, language)}
 
@@ -126,7 +121,7 @@ def _opening(
 
 
 def _quoted(
-    account: Account, decision: Decision, paragraphs: Sequence[DraftLine]
+    account: Account, decision: Decision, paragraphs: Sequence[DraftParagraph]
 ) -> Iterator[Paragraph]:
     """Yield the minutes' paragraphs on a decision and its sittings, with a gap mark between runs.
 
@@ -146,7 +141,7 @@ def _quoted(
     keys |= {f"{kind}:{sitting}" for kind in ("sitting", "opened", "quorum") for sitting in held}
     numbered = f"sheet:{decision.vote}:", f"halt:{decision.vote}:"
 
-    def belongs(paragraph: DraftLine) -> bool:
+    def belongs(paragraph: DraftParagraph) -> bool:
         is_of_item = paragraph.item == decision.item and not paragraph.key.startswith("list:")
         return is_of_item or paragraph.key in keys or paragraph.key.startswith(numbered)
 

@@ -37,7 +37,6 @@ def annex_contents(account: Account, language: str) -> list[AnnexContents]:
 
 
 def annexes_of(account: Account, language: str) -> tuple[Annex, ...]:
-    """Return the annexes as they are printed after the minutes, with their drawings."""
     return tuple(
         Annex(subject.title, _blocks(subject)) for subject in annex_contents(account, language)
     )

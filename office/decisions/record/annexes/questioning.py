@@ -52,7 +52,6 @@ def _respondent(context: AnnexContext, question: QuestionRecord) -> str:
 
 
 def _question(context: AnnexContext, question: QuestionRecord) -> TableRow:
-    """Return a question's row: who asked, who is to answer, the matter and its outcome."""
     stage = context.translate(
         f"words.question_stage.{question.stage}", due=format_iso_date(question.due)
     )

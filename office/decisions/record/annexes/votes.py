@@ -88,7 +88,6 @@ def box_notes(context: AnnexContext, declared: list[VoteRecord]) -> Iterator[Con
 
 
 def _data(context: AnnexContext, roll_call_votes: list[RollCallVote]) -> Iterator[Spreadsheet]:
-    """Yield the spreadsheets of named votes: by name and by group."""
     if roll_call_votes:
         rows = [row for vote in roll_call_votes for row in _by_name(context, vote)]
         yield context.data(
@@ -120,7 +119,6 @@ def totals_of(context: AnnexContext, vote: VoteRecord) -> TableRow:
 
 
 def _marks(context: AnnexContext, vote: VoteRecord) -> dict[str, Mark]:
-    """Return what each delegate on a vote's roll did, sorted by name."""
     marks = dict.fromkeys((vote.frozen and vote.frozen.roll) or (), Mark.NOT_VOTED)
     marks |= dict.fromkeys(vote.unreached_people, Mark.UNREACHED)
     marks |= {choice.person: Mark(choice.choice.value) for choice in vote.choices or ()}
@@ -181,7 +179,6 @@ def _sections(context: AnnexContext, roll_call_votes: list[RollCallVote]) -> Ite
 
 
 def _names(context: AnnexContext, vote: RollCallVote) -> Iterator[Content]:
-    """Yield a paragraph for each mark, with the names of those who have it."""
     for mark in vote.kinds:
         if names := [
             context.name(person) for person, their_mark in vote.marks.items() if their_mark is mark

@@ -18,7 +18,7 @@ from office.text.official.document import Annex, Block, Official, Paragraph, Sty
 from office.text.official.inline_styles import display_block
 
 if TYPE_CHECKING:
-    from office.decisions.record.drafting import DraftLine
+    from office.decisions.record.drafting.lines import DraftParagraph
 
 NAMESPACE = "http://docs.oasis-open.org/legaldocml/ns/akn/3.0"
 COUNCIL = "#council"
@@ -40,7 +40,7 @@ class Voting(NamedTuple):
     counts: dict[str, int]  # by `COUNTS`, and by `IF_ANY` where they apply
 
 
-def debate_xml(account: Account, paragraphs: Sequence[DraftLine], language: str) -> bytes:
+def debate_xml(account: Account, paragraphs: Sequence[DraftParagraph], language: str) -> bytes:
     """Return the course of the session as XML, from the paragraphs of its minutes."""
     export = account.export
     opened = next(
@@ -171,8 +171,7 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
             add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 
 
-def _sections(body: Element, account: Account, paragraphs: Sequence[DraftLine]) -> None:
-    """Add a section for each heading of the minutes, with its speeches and narrative."""
+def _sections(body: Element, account: Account, paragraphs: Sequence[DraftParagraph]) -> None:
     speeches = {entry.id: entry for entry in account.export.speeches}
     for number, (heading, drafted) in enumerate(_under_headings(paragraphs), 1):
         section = add(body, "debateSection", name="section", eId=f"dbsect_{number}")
@@ -187,8 +186,8 @@ def _sections(body: Element, account: Account, paragraphs: Sequence[DraftLine]) 
             add(section, "narrative")  # the schema knows no section of a heading alone
 
 
-def _under_headings(paragraphs: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
-    results: list[tuple[str, list[DraftLine]]] = [("", [])]
+def _under_headings(paragraphs: Sequence[DraftParagraph]) -> list[tuple[str, list[DraftParagraph]]]:
+    results: list[tuple[str, list[DraftParagraph]]] = [("", [])]
     for paragraph in paragraphs:
         if paragraph.style in (Style.PART, Style.HEADING):
             results.append((paragraph.text, []))
@@ -197,7 +196,7 @@ def _under_headings(paragraphs: Sequence[DraftLine]) -> list[tuple[str, list[Dra
     return [entry for entry in results if any(entry)] or results
 
 
-def _narratives(section: Element, paragraphs: Iterable[DraftLine]) -> None:
+def _narratives(section: Element, paragraphs: Iterable[DraftParagraph]) -> None:
     """Add the paragraphs that belong to no speech. That of a vote gets the vote's id."""
     for paragraph in paragraphs:
         if isinstance(paragraph.inset, Table):
@@ -213,7 +212,7 @@ def _narratives(section: Element, paragraphs: Iterable[DraftLine]) -> None:
 
 
 def _speech(
-    section: Element, account: Account, speech: SpeechRecord, paragraphs: Iterable[DraftLine]
+    section: Element, account: Account, speech: SpeechRecord, paragraphs: Iterable[DraftParagraph]
 ) -> None:
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"

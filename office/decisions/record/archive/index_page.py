@@ -22,7 +22,7 @@ from office.decisions.record.archive.holdings import ArchiveWriter, Group
 from office.decisions.record.archive.record import JournalWithBoxes
 from office.decisions.record.archive.recordings import Spoken
 from office.decisions.record.archive.timeline import Timeline
-from office.decisions.record.drafting import Wording
+from office.decisions.record.drafting.lines import Wording
 from office.kit.formats import format_number
 
 HERE = Path(__file__).parent
@@ -31,7 +31,6 @@ FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
 def notices(writer: ArchiveWriter, record: JournalWithBoxes) -> Iterator[str]:
-    """Yield the warnings for every reader, such as that events are withheld."""
     account, language = writer.account, writer.language
     if account.export.mark:
         yield account.export.mark

@@ -134,7 +134,6 @@ def _without_text(writer: ArchiveWriter, resolution: AdoptedResolution) -> Offic
 
 
 def _placeholder(writer: ArchiveWriter, resolution: AdoptedResolution) -> Official:
-    """Return a page that says that the resolution was adopted, and that its text is missing."""
     paragraphs = tuple(
         Paragraph(text("vi", key)) for key in ("archive.only_adopted", "archive.no_text")
     )
@@ -201,7 +200,6 @@ def _copy_files(writer: ArchiveWriter, path: str, paper: OutgoingPaper) -> list[
 def _describe_paper(
     writer: ArchiveWriter, group: Group, paths: list[str], title: str, paper: OutgoingPaper | None
 ) -> ArchivedPaper:
-    """Return a paper's entry for the list: with its number and signers if it is issued."""
     organ = writer.account.export.session.council
     holding = ArchivedPaper(group=group, abstract=title, files=paths, status="draft", organ=organ)
     holding.kind = text(writer.language, f"archive.group_{group}")

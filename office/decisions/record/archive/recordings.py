@@ -9,7 +9,7 @@ from hub.meeting.media.clips import FILE, MADE, Subject, folder_name
 from office.decisions.record.account import Account, Part, to_local_time
 from office.decisions.record.archive.holdings import ArchiveWriter
 from office.decisions.record.archive.record import write_json
-from office.decisions.record.drafting import SpeechText
+from office.decisions.record.drafting.lines import SpeechText
 from office.decisions.record.recordings.storage import RecordingFolder
 from office.decisions.record.transcripts.queries import Word, speech_texts, words_in
 
@@ -18,7 +18,6 @@ Spoken = dict[str, tuple["SpeechText", list["Word"]]]
 
 
 def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
-    """Return the recorded files that belong in the archive, by their path in it."""
     account, result = writer.account, dict[str, Path]()
     for sitting in account.export.sittings:
         shelf = RecordingFolder.of(writer.settings, account.session, sitting.id)
@@ -31,7 +30,6 @@ def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
 
 
 def _all_of(shelf: RecordingFolder) -> Iterator[Path]:
-    """Return all audio, video and JSON files that were made of a sitting."""
     files = sorted((shelf.folder / MADE).glob("*"))
     return (path for path in files if FILE.fullmatch(path.name) or path.suffix == ".json")
 
@@ -60,7 +58,6 @@ def spoken_in(writer: ArchiveWriter) -> Spoken:
 
 
 def add_transcripts(writer: ArchiveWriter, spoken: Spoken) -> None:
-    """Write each speech's text for people and its timed words for programs."""
     for speech in (entry for entry in writer.account.export.speeches if entry.id in spoken):
         (speech_text, words), stem = (
             spoken[speech.id],
@@ -77,7 +74,6 @@ def add_transcripts(writer: ArchiveWriter, spoken: Spoken) -> None:
 
 
 def put_back(archive: Path, recordings: Path) -> None:
-    """Copy an archive's recordings into the folder of their session."""
     for sitting in (archive / RECORDINGS).glob("*/"):
         path = recordings / sitting.name / MADE
         for folder in (recordings.parent, recordings, path.parent, path):

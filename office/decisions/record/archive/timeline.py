@@ -14,7 +14,7 @@ from hub.record.shapes import SittingRecord, SpeechRecord
 from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.decisions.record.account import Account, Happening, to_local_time
 from office.decisions.record.archive.recordings import Spoken
-from office.decisions.record.drafting import DraftLine, Wording
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.drafting.repeats import status_note, with_status
 from office.decisions.record.drafting.votes import unreached_clauses, vote_paragraphs
 from office.decisions.record.recordings.storage import unrecorded_in
@@ -65,7 +65,6 @@ class Timeline:
         self.rooms = {room.id: room.name for room in account.export.rooms if room.id != HALL}
 
     def data(self) -> dict[str, object]:
-        """Return the sittings, the items' titles and the moments, for the viewer's script."""
         account, export = self.account, self.account.export
         moments = [
             *filter(None, map(self._happening, account.happenings)),
@@ -131,10 +130,9 @@ class Timeline:
         return replace(shown, notes=(*shown.notes, *box))
 
     def _result(self, vote: VoteRecord, base: Moment) -> Moment:
-        """Add a vote's verdict, counts and notes to a moment."""
         if not (vote.result and vote.tally and vote.frozen):
             lines = vote_paragraphs(
-                self.account, self.wording, vote, DraftLine(key="", text="", events=())
+                self.account, self.wording, vote, DraftParagraph(key="", text="", events=())
             )
             return replace(base, passed=True, notes=tuple(line.text for line in lines)[1:])
         verdict = self.word("archive.adopted" if vote.result.passed else "archive.rejected")
@@ -154,7 +152,6 @@ class Timeline:
     def _figures(
         self, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord
     ) -> tuple[str, ...]:
-        """Return the notes on how many votes were needed, and who did not vote."""
         got = {
             "count": tally.in_favour,
             "share": format_percent(share(tally.in_favour, frozen.total)),
@@ -166,7 +163,6 @@ class Timeline:
         return needed, " · ".join(filter(None, apart))
 
     def _speech(self, speech: SpeechRecord) -> Moment:
-        """Return the moment for a speech, with its transcript, audio, questions and promises."""
         account, (speech_text, words) = self.account, self.spoken.get(speech.id, (None, []))
         kind = self.word(f"record.speaks_{speech.kind}").capitalize()
         kind = " · ".join(filter(None, (kind, self.rooms.get(speech.room))))

@@ -104,7 +104,6 @@ def file(request: PageRequest) -> Response:
 
 
 def current_version(request: PageRequest, context: SessionContext) -> str:
-    """Return the version that the download of an up-to-date ZIP is logged with."""
     return str(_archive_version(context, _issued(request.db, context)))
 
 
@@ -134,7 +133,6 @@ def _allowed(context: SessionContext, part: str) -> Part:
 def _latest(
     connection: Connection, request: PageRequest, context: SessionContext, part: Part
 ) -> StoredJob | None:
-    """Return the user's latest job that packs this part of the session, if any."""
     query = select(jobs).filter_by(kind=PACK[part].name, owner=request.session.person)
     recent = fetch_all(connection, StoredJob, query.order_by(jobs.c.id.desc()).limit(20))
     return next((job for job in recent if pack_args(job).session == context.number), None)

@@ -38,7 +38,10 @@ def box_paragraphs(
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
-    """Yield the paragraphs about sealing the box. Members who wipe their keys in a row share one."""
+    """Yield the paragraphs about sealing the box.
+
+    Members who wipe their keys in a row share one.
+    """
     for (event, _), run in groupby(account.export.sealings, _group_key):
         acts = list(run)
         names = (who for action in acts for who in action.detail.get("members", [action.by]))

@@ -51,7 +51,6 @@ def lines(
 
 
 def describe_speaker(account: Account, wording: Wording, person: str) -> str:
-    """Return a delegate's name with their group, or another person's with their title."""
     speaker = account.people[person]
     if person not in account.delegates:
         name = account.polite_name(person, wording.language)

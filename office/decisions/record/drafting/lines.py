@@ -45,8 +45,6 @@ class SpeechText(Struct, frozen=True):
 
 
 class Wording(Struct, frozen=True):
-    """The language of the minutes, and the text blocks that the office has changed, by name."""
-
     language: str = "vi"
     changed: Mapping[str, str] = {}
 

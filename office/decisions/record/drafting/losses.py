@@ -30,7 +30,6 @@ def loss_paragraphs(account: Account, wording: Wording) -> Iterator[DraftParagra
 
 
 def _sentences(account: Account, wording: Wording, loss: Loss, hour: str) -> Iterator[str]:
-    """Yield the sentences that describe a loss and its effect on each vote."""
     yield wording.word("record.loss_restored" if loss.restored else "record.loss_gone", hour=hour)
     for lost in loss.votes:
         if lost.title:

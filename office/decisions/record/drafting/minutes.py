@@ -1,4 +1,4 @@
-"""Puts the paragraphs in order: the heading, then sitting by sitting and item by item, then the end."""
+"""Orders the paragraphs: the heading, then sitting by sitting and item by item, then the end."""
 
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -191,7 +191,6 @@ def _taken_up(
 def _ending(
     account: Account, wording: Wording, opened_sittings: list[SittingRecord]
 ) -> Iterator[DraftParagraph]:
-    """Yield the last part, once the session is over: the items left, the journal and the close."""
     ends = [
         happening
         for happening in account.happenings

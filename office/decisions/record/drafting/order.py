@@ -1,6 +1,6 @@
 """Orders a sitting's paragraphs as things happened, keeping together what belongs to one item.
 
-A paragraph is placed by the first of those events.
+A paragraph is placed by the first of the events that it rests on.
 """
 
 from collections import defaultdict
@@ -33,7 +33,10 @@ class Span:
 def sections(
     account: Account, sitting: str, paragraphs: Sequence[DraftParagraph]
 ) -> list[tuple[str, list[Span | DraftParagraph]]]:
-    """Return the items in their order, each with its spans and paragraphs. An item may come again."""
+    """Return the items in their order, each with its spans and paragraphs.
+
+    An item may come again.
+    """
     paragraphs = sorted(paragraphs, key=lambda paragraph: paragraph.events[0])
     spans = _spans(account, sitting, paragraphs)
     # A decision on an item that is not under way interrupts the one that is.

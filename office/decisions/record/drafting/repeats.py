@@ -2,7 +2,8 @@
 
 They use no text blocks, so that an office cannot reword them away.
 
-Where a function takes `paragraph`, that is the vote's own paragraph, which it copies with a new key and text.
+Where a function takes `paragraph`, that is the vote's own paragraph, which it copies with a new key
+and text.
 """
 
 from collections.abc import Iterable, Iterator
@@ -45,7 +46,7 @@ def repeat_paragraphs(
 def halt_paragraphs(
     account: Account, wording: Wording, vote: VoteRecord, paragraph: DraftParagraph
 ) -> Iterator[DraftParagraph]:
-    """Yield the paragraphs about a vote's halts, outages and changes of chair, then who left or came."""
+    """Yield a vote's halts, outages and changes of chair, and then who left or came."""
     steps = [account.by_number[number] for number in paragraph.events]
     incidents = [
         *_quorum_halts(wording, vote, steps, paragraph),
@@ -189,6 +190,5 @@ def _declaration_times(account: Account, wording: Wording, votes: Iterable[str])
 
 
 def _reason(wording: Wording, repeats: Iterable[VoteRecord]) -> str:
-    """Return the reasons for which these votes were repeated, as a sentence."""
     reasons = join_clauses(as_clause(vote.repeat_reason) for vote in repeats)
     return sentence(reasons or wording.word("record.no_reason"))

@@ -36,7 +36,6 @@ def _nomination(account: Account, wording: Wording, nominee: Nominee) -> str:
 
 
 def count_texts(wording: Wording, sheet: SheetRecord, words: SheetWords) -> Iterator[str]:
-    """Yield the ballots' figures, each person's counts and outcome, and the posts left vacant."""
     papers = {name: getattr(sheet, name) for name in ("issued", "returned", "valid", "invalid")}
     base = wording.word(f"record.base_{sheet.percent_base}", count=sheet.percent_of)
     yield wording.block("sheet", base=base, **papers)

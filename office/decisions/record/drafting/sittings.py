@@ -1,4 +1,4 @@
-"""The paragraphs of a sitting itself: who attended, the quorum, breaks, closed doors and its end."""
+"""The paragraphs of a sitting itself: attendance, the quorum, breaks, closed doors and its end."""
 
 import re
 from collections.abc import Iterator
@@ -57,7 +57,7 @@ def events(account: Account, sitting: SittingRecord, step: str) -> tuple[int, ..
 
 
 def opening(account: Account, wording: Wording, sitting: SittingRecord) -> Iterator[DraftParagraph]:
-    """Yield a sitting's first paragraphs: its title, chair, quorum, attendance and closed periods."""
+    """Yield a sitting's first paragraphs: its title, chair, quorum, attendance, closed periods."""
     key, opened, at = sitting.id, events(account, sitting, "Opened"), sitting.opened_at or ""
     name = undated(sitting.title, to_local_time(at).date()) or wording.word("record.sitting")
     title = wording.block("sitting", title=name, day=wording.day(at))
@@ -158,7 +158,7 @@ def _mandate_changes(
 
 
 def interruptions(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
-    """Yield the paragraphs on losses of data, breaks, reopened items and handovers outside votes."""
+    """Yield the paragraphs on lost data, breaks, reopened items and handovers outside votes."""
     yield from loss_paragraphs(account, wording)
     for entry in account.happenings:
         if block := BREAKS.get(entry.name):

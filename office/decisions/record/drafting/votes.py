@@ -125,7 +125,7 @@ def _result(
     frozen: FrozenRecord,
     paragraph: DraftParagraph,
 ) -> Iterator[DraftParagraph]:
-    """Yield the paragraphs with a declared vote's counts and verdict, and the items that it decides."""
+    """Yield a declared vote's counts and verdict, and the items that it decides."""
     if vote.stage is VoteStage.ANNULLED and (vote.sheet or not vote.tally):
         text = wording.word("record.secret_annulled", hour=wording.hour(vote.declared_at or ""))
         yield replace(paragraph, key=f"result:{vote.id}", text=text)

@@ -546,7 +546,6 @@ def _by_calendar(calendar: Calendar, day: date, place: Place, annex: int | None)
 
 
 def _lapse(key: str, number: str, force: Force, place: Place) -> Lapse:
-    """Describe an act that no longer applies, with the relation that caused that."""
     causes = (change for change in force.changes if effect_of(change, place) == force.status)
     return Lapse(key, number, force.status, next(causes, None))
 

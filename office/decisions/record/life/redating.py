@@ -141,7 +141,6 @@ def _rewordings(relation: Relation, reading: DateReading) -> list[Rewording]:
 
 
 def _is_about(rewording: Rewording, relation: Relation) -> bool:
-    """Return whether a rewording names the act that a relation cites."""
     if rewording.number and relation.cited.notation:
         return rewording.number == relation.cited.notation
     return bool(rewording.law) and rewording.law == law_name(relation.cited.title)

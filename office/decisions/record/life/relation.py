@@ -107,12 +107,10 @@ class Relation(Struct, frozen=True):
 
     @property
     def dated(self) -> bool:
-        """Whether the day from which it acts is known."""
         return self.since != UNDATED
 
     @property
     def limits(self) -> list[Limit]:
-        """Where and until when it acts, and the days that it gives to the other act."""
         return [*limits_of(self.until, self.area), *self.new_dates]
 
     @property

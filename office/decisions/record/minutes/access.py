@@ -53,7 +53,6 @@ def get_context(request: PageRequest) -> MinutesContext:
 
 
 def part_asked(request: PageRequest) -> Part:
-    """Return whether the address is of the open minutes or of the closed sittings'."""
     return (
         Part.WHOLE if request.user.path.startswith(CLOSED.format_map(request.path)) else Part.OPEN
     )

@@ -12,7 +12,8 @@ from hub.meeting.agenda.purposes import MINUTES, plain, says
 from hub.meeting.kinds import ResultStatus
 from hub.meeting.people import Role
 from office.decisions.record.account import Account, Happening, to_local_time
-from office.decisions.record.drafting import DraftLine, Wording, draft
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.access import OPEN
 from office.decisions.record.minutes.queries import Minutes, load_history, submitted_entries
 from office.decisions.record.minutes.rules import Entry
@@ -46,7 +47,9 @@ def _are_own(account: Account, title: str) -> bool:
     return not match or match[1] == session.number or f"{match[0]} " in f"{plain(session.name)} "
 
 
-def later_decisions(connection: Connection, account: Account, language: str) -> list[DraftLine]:
+def later_decisions(
+    connection: Connection, account: Account, language: str
+) -> list[DraftParagraph]:
     """Return the votes, annulments and reopenings that adopted or submitted minutes lack."""
     adopted = adoption(account)
     since = adopted.number if adopted else account.export.head.number

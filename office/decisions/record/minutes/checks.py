@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import ResultStatus, VoteStage
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.minutes.rules import Entry, Finding, changes_counts
 from office.papers.paperwork.tokens import NUMBERING, keys_of
 from office.papers.paperwork.vote_claims import Claim, claims_in, cues_in
@@ -49,7 +49,7 @@ class JournalCheck:
             if at < last.get(paragraph.item, 0)
         }
 
-    def refusal(self, entry: Entry | None, place: DraftLine, new: Paragraph) -> Finding | None:
+    def refusal(self, entry: Entry | None, place: DraftParagraph, new: Paragraph) -> Finding | None:
         """Return why a paragraph cannot read so. Without `entry`, it is a new one below `place`."""
         if entry and changes_counts(entry, new.text):
             return Finding.COUNTS_FIXED
@@ -61,7 +61,7 @@ class JournalCheck:
             return Finding.COUNT_ADDED
         return None
 
-    def _renames(self, entry: Entry | None, place: DraftLine, new: Paragraph) -> bool:
+    def _renames(self, entry: Entry | None, place: DraftParagraph, new: Paragraph) -> bool:
         """Return whether a vote would read as one on something else."""
         was, is_voted = _drafted(entry), place.item in self._verdicts
         key = entry.paragraph.key if entry else ""
@@ -103,7 +103,7 @@ class JournalCheck:
             return refusal
         if not paragraph.text or (keys_of(was) == keys_of(paragraph.text) and not paragraph.inset):
             return None
-        # Whatever its words, a paragraph at a vote, or a new title above one, is read as part of it.
+        # Whatever its words, a paragraph at a vote or a new title above one reads as part of it.
         is_shaped = (
             paragraph.inset or paragraph.style is not Style.BODY or NUMBERING.match(paragraph.text)
         )
@@ -112,7 +112,7 @@ class JournalCheck:
         return Finding.UNCOMPARED if may_count else None
 
 
-def _opens_vote(paragraph: DraftLine) -> bool:
+def _opens_vote(paragraph: DraftParagraph) -> bool:
     return paragraph.key.startswith("vote:")
 
 

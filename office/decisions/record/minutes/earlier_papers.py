@@ -80,7 +80,7 @@ def _texts_of(office: Engine, settings: Settings, paper: OutgoingPaper) -> list[
     kind, _, key = paper.subject.partition(":")
     if kind != "extract":
         return None
-    # An extract has only a PDF. It quotes the paragraphs on its item, from the minutes that it names.
+    # An extract has only a PDF. It quotes the paragraphs on its item from the minutes it names.
     item, _, quoted = key.partition(":")[2].rsplit(":", 2)
     with office.connect() as connection:
         if not has_edition(connection, minutes := int(quoted.partition("+")[0])):

@@ -7,7 +7,7 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.loader import account_in
 from office.decisions.record.masked_reasons import masked_paragraph
 from office.decisions.record.minutes import paper
@@ -24,7 +24,7 @@ NAME = "bien-ban"
 
 def final_paragraphs(
     settings: Settings, office: Engine, session: int, account: Account
-) -> list[DraftLine]:
+) -> list[DraftParagraph]:
     """Return the paragraphs with the manual edits, and with the corrections that are issued."""
     with office.connect() as connection:
         return lines_of(minutes_of(connection, account, settings.language).valid)

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from hub.catalogue import text
 from office.decisions.record.account import Account, Happening, to_local_time
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.event_names import key_of_event
 from office.decisions.record.minutes.rules import Entry
 from office.kit.formats import format_duration
@@ -35,8 +35,8 @@ def tagged_runs(entry: Entry) -> list[tuple[str, list[str]]]:
     return marked_runs(entry.source if entry.hand else entry.paragraph.text, entry.paragraph.block)
 
 
-def journal_of(account: Account, paragraph: DraftLine, language: str) -> Journal:
-    """Return the events of a paragraph's item, or of its sitting, near those that the paragraph rests on."""
+def journal_of(account: Account, paragraph: DraftParagraph, language: str) -> Journal:
+    """Return the events of a paragraph's item, or of its sitting, near those that it rests on."""
     first, line_events = account.by_number.get(paragraph.events[0]), set(paragraph.events)
     place = (paragraph.item, "" if paragraph.item or not first else first.sitting)
     related = [

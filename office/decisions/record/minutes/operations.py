@@ -1,7 +1,7 @@
 """Changes, inserts and deletes paragraphs, each with its reason, and takes such an edit back.
 
-`seen` is the fingerprint of the paragraph as the editor saw it. A row whose `holds` is false is an edit
-that was taken back.
+`seen` is the fingerprint of the paragraph as the editor saw it. A row whose `holds` is false is an
+edit that was taken back.
 """
 
 from collections.abc import Iterable
@@ -10,7 +10,7 @@ from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.queries import Minutes
 from office.decisions.record.minutes.rules import (
@@ -28,7 +28,10 @@ LONGEST_PARAGRAPH, REASON_LETTERS = 100_000, 500
 
 
 class LineEdit(Struct, frozen=True):
-    """A requested edit of a paragraph. `after` is given for a new paragraph, `seen` for an old one."""
+    """A requested edit of a paragraph.
+
+    `after` is given for a new paragraph, `seen` for an old one.
+    """
 
     key: str
     paragraph: Paragraph
@@ -58,7 +61,9 @@ def save_edits(tx: Change, minutes: Minutes, edits: Iterable[LineEdit], reason: 
         places[edit.key] = place
 
 
-def _position_columns(edit: LineEdit, entry: Entry | None, place: DraftLine) -> dict[str, object]:
+def _position_columns(
+    edit: LineEdit, entry: Entry | None, place: DraftParagraph
+) -> dict[str, object]:
     """Return the columns that say where an edit stands, and which text it replaces."""
     after = entry.hand.after if entry and entry.hand and entry.pending else edit.after
     original = entry.source if entry and entry.pending else entry.paragraph.text if entry else ""

@@ -21,7 +21,6 @@ from office.text.official.files import official_pdf, place_of
 
 
 def places_of(minutes: Minutes) -> Places:
-    """Return the people who may sign the minutes, by signature field."""
     return minutes_signers(minutes.account.export, minutes.account.chair, minutes.language)
 
 
@@ -46,7 +45,6 @@ def _session_of(minutes: Minutes) -> str:
 
 
 def title_of(minutes: Minutes) -> str:
-    """Return the title to propose for the paper that is submitted next."""
     t, course = partial(text, minutes.language), minutes.course
     if course.returned and course.returned.subject == course.subject:
         return course.returned.title.removeprefix(f"{t('outgoing.type_minutes')} ")
@@ -76,12 +74,10 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
 
 
 def origin_of(account: Account) -> str:
-    """Return the name by which a DOCX identifies the open minutes, or the closed sittings'."""
     return origin_name(account.export.session.council, f"minutes:{account.session}:{account.part}")
 
 
 def add_page_mark(minutes: Minutes, paper: Official) -> Official:
-    """Mark every page as a draft, or as the minutes of a closed sitting."""
     page_mark = text(
         minutes.language, "minutes.mark_closed" if minutes.closed else "minutes.mark_draft"
     )
@@ -103,7 +99,6 @@ def pdf_with_annexes(paper: Official, account: Account, language: str) -> bytes:
 
 
 def correction_of(minutes: Minutes, paper: Official) -> Official:
-    """Return a paper that names each change to the issued minutes, and its reason."""
     t, first = partial(text, minutes.language), minutes.course.issued[0]
     named = {"number": first.notation, "day": f"{first.day:%d/%m/%Y}", "session": paper.title}
     blocks = (
@@ -115,7 +110,6 @@ def correction_of(minutes: Minutes, paper: Official) -> Official:
 
 
 def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
-    """Yield the paragraphs that state each pending edit: where, what and why."""
     t, count, heading, before = partial(text, minutes.language), 0, "", ""
     for entry in minutes.entries:
         if entry.paragraph.style is not Style.BODY and entry.source:

@@ -8,7 +8,8 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
 from office.decisions.record.account import Account, Part
-from office.decisions.record.drafting import Wording, draft
+from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.rules import (
     Entry,
@@ -35,8 +36,6 @@ class MinutesSettings(Struct, frozen=True):
 
 
 class MinutesPaper(OutgoingPaper, frozen=True):
-    """A submitted paper of the minutes: the minutes themselves, or a correction."""
-
     withheld: bool  # nobody may see its files, because they name a state secret
 
 
@@ -81,7 +80,6 @@ class PaperHistory(Struct, frozen=True):
 
     @property
     def subject(self) -> str:
-        """The subject of the paper that is submitted next."""
         return f"minutes:{self.session}" + (f":{self.layer}" if self.correction else "")
 
     @property
@@ -181,7 +179,6 @@ def _load_edits(connection: Connection, account: Account, layer: str) -> list[Ma
 
 
 def wording_of(connection: Connection, language: str) -> Wording:
-    """Return the wording of the minutes, with the text blocks that the office has changed."""
     query = select(blocks.c.name, blocks.c.text).filter_by(language=language)
     return Wording(language, {row.name: row.text for row in connection.execute(query)})
 

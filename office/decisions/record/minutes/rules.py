@@ -1,7 +1,7 @@
 """Applies manual edits to the drafted paragraphs, and finds those that somebody should look at.
 
-Its figures are the counts that it takes from there, and its verdict says whether a vote passed;
-edits must change neither.
+Edits must change neither the counts that a paragraph takes from the journal, nor its verdict on
+whether a vote passed.
 """
 
 import re
@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.personal_reasons import Reasons, without_reasons
 from office.kit.fingerprints import fingerprint_of
 from office.papers.paperwork.rewording import keeps_counts
@@ -64,11 +64,11 @@ class Entry(Struct, frozen=True):
     `hand` is its manual edit, if any, and `source` its text without that edit.
     """
 
-    paragraph: DraftLine = field(name="line")
+    paragraph: DraftParagraph = field(name="line")
     source: str
     hand: ManualEdit | None = None
     settled: bool = False  # the edit is part of a paper that is issued
-    counted: DraftLine | None = None  # the journal's own figures or item heading, if edited
+    counted: DraftParagraph | None = None  # the journal's own figures or item heading, if edited
     finding: Finding | None = None  # of a pending edit
 
     @property
@@ -103,7 +103,7 @@ class Entry(Struct, frozen=True):
 
     @property
     def seen(self) -> str:
-        """The fingerprint that a form carries, to notice that the paragraph has changed meanwhile."""
+        """The fingerprint that a form carries, to notice a change meanwhile."""
         return fingerprint_paragraph(self.paragraph.block)
 
 
@@ -117,7 +117,6 @@ def changes_counts(entry: Entry, words: str) -> bool:
 
 
 def tidy(raw_value: str) -> str:
-    """Return typed or pasted text as one clean paragraph."""
     return SPACES.sub(" ", unicodedata.normalize("NFC", UNWRITABLE.sub("", raw_value))).strip()
 
 
@@ -149,7 +148,7 @@ def fingerprint_paragraph(paragraph: Paragraph) -> str:
     return fingerprint_of(normalized if normalized.runs or normalized.inset else first)
 
 
-def lines_of(entries: Iterable[Entry]) -> list[DraftLine]:
+def lines_of(entries: Iterable[Entry]) -> list[DraftParagraph]:
     return [entry.paragraph for entry in entries if entry.paragraph.text]
 
 
@@ -171,7 +170,7 @@ def apply_edits(base: Sequence[Entry], edits: Sequence[ManualEdit]) -> list[Entr
     )
     below: dict[str, list[Entry]] = defaultdict(list)
     for edit in (manual_edit for manual_edit in edits if manual_edit.key not in known):
-        paragraph = DraftLine(key=edit.key, text="", events=(edit.event,), item=edit.item)
+        paragraph = DraftParagraph(key=edit.key, text="", events=(edit.event,), item=edit.item)
         anchor = edit.after if edit.after in known else _nearest(base, edit)
         below[anchor].append(_changed(Entry(paragraph, ""), edit))
         known.add(edit.key)
@@ -187,9 +186,8 @@ def _nearest(base: Sequence[Entry], edit: ManualEdit) -> str:
     """Return the key of the paragraph after which to put an edit whose own paragraph is gone."""
     paragraphs = [entry.paragraph for entry in base]
     earlier = [paragraph for paragraph in paragraphs if paragraph.events[0] <= edit.event]
-    return ([drafted for drafted in earlier if drafted.item == edit.item] or earlier or paragraphs)[
-        -1
-    ].key
+    of_item = [paragraph for paragraph in earlier if paragraph.item == edit.item]
+    return (of_item or earlier or paragraphs)[-1].key
 
 
 def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
@@ -206,7 +204,7 @@ def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
 def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
     """Return the paragraphs without these reasons. One that held any loses its formatting."""
 
-    def line_without(paragraph: DraftLine) -> DraftLine:
+    def without_them(paragraph: DraftParagraph) -> DraftParagraph:
         words = without_reasons(paragraph.text, reasons)
         return (
             paragraph
@@ -221,16 +219,18 @@ def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
     return [
         replace(
             entry,
-            paragraph=line_without(entry.paragraph),
+            paragraph=without_them(entry.paragraph),
             source=without_reasons(entry.source, reasons),
             hand=entry.hand and edit_without(entry.hand),
-            counted=entry.counted and line_without(entry.counted),
+            counted=entry.counted and without_them(entry.counted),
         )
         for entry in entries
     ]
 
 
-def of_closed_sittings(account: Account, paragraphs: Iterable[DraftLine]) -> Iterator[DraftLine]:
+def of_closed_sittings(
+    account: Account, paragraphs: Iterable[DraftParagraph]
+) -> Iterator[DraftParagraph]:
     """Yield the paragraphs, except those of sittings that were open throughout."""
     wanted = {f"sitting:{sitting.id}": bool(sitting.private) for sitting in account.export.sittings}
     wanted["part:end"] = keep = True
@@ -240,7 +240,6 @@ def of_closed_sittings(account: Account, paragraphs: Iterable[DraftLine]) -> Ite
 
 
 def is_over(account: Account) -> bool:
-    """Return whether the last sitting is closed."""
     sittings = account.export.sittings
     closed = [sitting.stage is Stage.CLOSED for sitting in sittings]
     return any(closed) and (all(closed) or account.export.session.stage is Stage.CLOSED)

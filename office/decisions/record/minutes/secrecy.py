@@ -20,8 +20,8 @@ BLANK |= {"runs": [], "inset": None}
 def forget(tx: Change, session: int, items: Collection[str]) -> None:
     """Blank the edits on these agenda items, and hide the submitted papers that name them.
 
-    The items' paragraphs are also removed from the stored copies of those papers. Call it inside the
-    change that marks the items.
+    The items' paragraphs are also removed from the stored copies of those papers. Call it inside
+    the change that marks the items.
     """
     # The paragraph of a vote on a list names drafts of other items.
     of_items = edits.c.item.in_(items) | edits.c.key.startswith("list:")

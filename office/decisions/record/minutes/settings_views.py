@@ -1,6 +1,6 @@
 """The office's settings for minutes: its text blocks, its usual recipients and its deadline.
 
-A slot is a placeholder in it, stored as `{name}` and shown as words in square brackets.
+A slot is a placeholder in a text block, stored as `{name}` and shown as words in square brackets.
 """
 
 from typing import NamedTuple
@@ -39,8 +39,6 @@ class CustomsForm(Form):
 
 
 class Block(NamedTuple):
-    """A text block as people read it, with its placeholders in words."""
-
     name: str
     original: str
     text: str
@@ -60,7 +58,6 @@ def spelled(language: str, stored: str) -> str:
 
 
 def _slot(language: str, name: str) -> str:
-    """Return a placeholder as people read and type it, in square brackets."""
     return f"[{text(language, f'minutes.slot_{name}')}]"
 
 
@@ -119,7 +116,6 @@ def index(
 
 
 def save(request: PageRequest) -> Response:
-    """Save one text block if the form names one, and otherwise the deadline and recipients."""
     if "block" not in request.form:
         return _save_customs(request)
     try:

@@ -108,7 +108,6 @@ def _page_values(
 
 
 def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
-    """Return the unfinished jobs of the submission that led to this page."""
     if "job" not in request.query:
         return []
     minutes_jobs = recent_jobs(request.db, request, [SUBMIT], session=session)[:1]
@@ -119,7 +118,6 @@ def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
 
 
 def submit(request: PageRequest) -> Response:
-    """Queue the submission, and return to the minutes, which show its progress."""
     context = get_context(request)
     try:
         return request.redirect(f"{context.path}?job={queue(request, context)}")
@@ -184,7 +182,6 @@ def progress(request: PageRequest) -> Response:
 
 
 def _progress(request: PageRequest, session: int) -> str:
-    """Return a fingerprint of the journal's head, the edits and the papers' states."""
     course = load_history(request.db, session)
     layer = Part.WHOLE if part_asked(request) is Part.WHOLE else course.layer
     query = select(func.max(edits.c.at), func.count()).select_from(edits)

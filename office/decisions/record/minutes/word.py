@@ -1,7 +1,7 @@
 """Takes the minutes back from Word. Each changed paragraph becomes an edit with a reason.
 
-A file's origin says which paper it was exported from, with fingerprints (marks) of each paragraph's text
-and format at that time.
+A file's origin says which paper it was exported from, with fingerprints (marks) of each paragraph's
+text and format at that time.
 """
 
 from collections import Counter
@@ -40,8 +40,6 @@ from office.text.official.marks import format_mark, text_mark
 
 
 class MinutesTarget(WordTarget):
-    """The minutes, as the target of a DOCX that comes back from Word."""
-
     needs_reason = True
     takes_details = False
 
@@ -59,7 +57,7 @@ class MinutesTarget(WordTarget):
         return paper.official_of(minutes, minutes.entries, recipients, 0)
 
     def prepare(self, connection: Connection, returned: ReturnedBody) -> ReturnedBody:
-        """Return an uploaded body as paragraphs, with the origin that it states or that was noted."""
+        """Return an uploaded body as paragraphs, with its stated or noted origin."""
         paragraphs = paragraphs_in(returned.blocks, self.language)
         origin = returned.origin or self._noted_origin(connection, paragraphs)
         return replace(returned, blocks=list(paragraphs), origin=origin)
@@ -69,8 +67,8 @@ class MinutesTarget(WordTarget):
     ) -> Origin | None:
         """Rebuild the origin of a file from release 0.4, from the fingerprints stored at export.
 
-        The keys of its paragraphs say which export it was. Without keys, only check that the file is of
-        these minutes, and return None.
+        The keys of its paragraphs say which export it was. Without keys, only check that the file
+        is of these minutes, and return None.
         """
         named = Counter(
             paragraph.key.partition(":")[0] for paragraph in paragraphs if paragraph.key
@@ -113,7 +111,6 @@ class MinutesTarget(WordTarget):
                 yield change.new_text
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
-        """Save the accepted changes as edits."""
         operations.save_edits(
             tx, self.minutes, list(self._edits_of(taken.changes, tx.now)), self.reason
         )
@@ -121,8 +118,8 @@ class MinutesTarget(WordTarget):
     def _edits_of(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
         """Yield an edit for each change.
 
-        A new paragraph is anchored to the paragraph above it. One inserted at the very top goes below the
-        first heading.
+        A new paragraph is anchored to the paragraph above it. One inserted at the very top goes
+        below the first heading.
         """
         above, done = self.entries[0].paragraph.key, 0
         for change in changes:

@@ -40,8 +40,6 @@ class KeepReason(StrEnum):
 
 
 class Recording(Struct, frozen=True, kw_only=True):
-    """One sitting's folder, and what the retention period means for it."""
-
     session: int
     title: str
     folder: Path

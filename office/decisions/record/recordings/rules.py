@@ -46,8 +46,6 @@ class Turn(Struct):
 
 
 class AudioTimeline:
-    """Collects from a journal's events when one sitting was public, and who spoke when."""
-
     def __init__(self, sitting: str) -> None:
         self.sitting = sitting
         self.turns: dict[str, Turn] = {}
@@ -73,7 +71,6 @@ class AudioTimeline:
             self._see_undone(step.before, after)
 
     def _see_sitting(self, *, public: bool, at: int) -> None:
-        """Begin or end a span during which the sitting is public."""
         if public and self._since is None:
             self._since = at
         elif not public and self._since is not None:
@@ -93,7 +90,6 @@ def sits_in_public(meeting: Meeting, sitting: str) -> bool:
 
 
 def _speaking(meeting: Meeting) -> Iterator[tuple[str, tuple[Speech, str]]]:
-    """Yield the id of each speech that has the floor, with the speech and its room."""
     for room in meeting.rooms.values():
         if room.speech:
             yield room.speech.id, (room.speech, room.id)
@@ -228,8 +224,6 @@ def _apart(meeting: Meeting, heard: AudioTimeline) -> dict[str, tuple[Span, ...]
 
 
 class OnItem(Protocol):
-    """A row of the page that belongs to an agenda item."""
-
     @property
     def item(self) -> str: ...
     @property
@@ -259,7 +253,6 @@ def film_of(progress: Progress | None, wanted: Wanted) -> tuple[Film, float] | N
 
 
 def _shared(film: Film, wanted: Wanted) -> list[Span]:
-    """Return the parts of a clip that a film covers."""
     return list(_within(Span(film.began, film.began + film.length), wanted.spans))
 
 
@@ -268,7 +261,6 @@ def _length(spans: Iterable[Span]) -> int:
 
 
 def file_name(wanted: Wanted, plan: Plan, kind: str) -> str:
-    """Return the file name for a downloaded clip: when, who and about what."""
     when = f"{localtime(plan.hours.of(wanted.began)):%Y-%m-%d %Hh%M}"
     parts = (wanted.speaker, wanted.title or wanted.item_title or plan.sitting_title)
     about = " - ".join(part[:NAME_LETTERS].strip() for part in parts if part)

@@ -35,7 +35,6 @@ class RecordingFolder(Struct, frozen=True):
 
     @property
     def is_there(self) -> bool:
-        """Whether anything was recorded."""
         return self.folder.is_dir()
 
     @property

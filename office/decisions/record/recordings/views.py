@@ -133,7 +133,6 @@ def _default_sitting(
 def _rows(
     context: SittingContext, clips: dict[str, ClipRow], texts: TranscriptOverview
 ) -> list[PlaybackRow]:
-    """Pair clips with speeches, in order of time."""
     speeches = {
         speech.id: speech for speech in texts.speeches if speech.sitting == context.sitting.id
     }
@@ -153,7 +152,6 @@ def _rows(
 def _clip_rows(
     context: SittingContext, wanted: tuple[Wanted, ...], progress: Progress | None
 ) -> dict[str, ClipRow]:
-    """Return each planned clip with its audio and film, by name."""
     hours = context.held.meeting.hours
     return {
         entry.id: ClipRow(

@@ -48,7 +48,6 @@ class ReplayedJournal:
         return meeting
 
     def at_of(self, number: int) -> int:
-        """Return the journal's time of an event."""
         return self._events[number - 1][1].at
 
     def hour_of(self, number: int) -> int:

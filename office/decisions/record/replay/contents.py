@@ -33,8 +33,6 @@ class Stretch(NamedTuple):
 
 
 class Contents:
-    """Builds the index from a journal's events, in order."""
-
     def __init__(self) -> None:
         self.entries: list[Entry] = []
         self.stretches: dict[str, list[Stretch]] = {"item": [], "speech": []}
@@ -52,13 +50,11 @@ class Contents:
             self._see_rooms(step)
 
     def _see_items(self, step: Step) -> None:
-        """Remember the words of each item that the event changed."""
         for key, item in step.after.items.items():
             if step.before.items.get(key) is not item:
                 self.words[key].update((item.title, item.resolution, item.reason))
 
     def _see_rooms(self, step: Step) -> None:
-        """Follow which item and speech are under way in each room."""
         for room in step.after.rooms.values():
             begun = Stretch(room.id, room.item or "", step.stamp.number)
             self._follow("item", room.item, begun)

@@ -102,7 +102,6 @@ class PrivacyFilter:
 
 
 def _votes_in(parts: Json) -> Iterator[Json]:
-    """Yield the vote before the room, and its copies on the wall and in the desk's preview."""
     pending = [parts]
     while pending:
         part = pending.pop()

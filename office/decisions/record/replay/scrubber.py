@@ -1,7 +1,4 @@
-"""How the page words a moment, and where things stand on its scrubber.
-
-An `hour` is a wall-clock time in microseconds since 1970.
-"""
+"""How the page words a moment, and where things stand on its scrubber."""
 
 from urllib.parse import urlencode
 
@@ -18,15 +15,12 @@ MARGIN = 3  # per cent at both ends, where an hour's figures would be cut off
 
 
 class MomentFormatter:
-    """Formats one moment's links, times and scrubber positions for the templates."""
-
     def __init__(self, moment: Moment, query: ReplayQuery, path: str, language: str) -> None:
         self._moment, self._query, self._language = moment, query, language
         self._shown = moment.scrubber.shown
         self.path = path
 
     def link(self, **changes: object) -> str:
-        """Return the address of this screen at another moment, or of another at this one."""
         query, moment = self._query, self._moment
         when = {"at": self.iso(moment.hour)} if moment.by_hour else {"event": moment.number}
         where = {"screen": query.screen, "room": query.room, "person": query.person}
@@ -51,7 +45,6 @@ class MomentFormatter:
         return text(self._language, key, count=row.count)
 
     def current(self) -> int:
-        """Return the number of the listed event to which the moment belongs."""
         rows = self._moment.rows
         begun = (row.number for row in rows if row.number - row.count < self._moment.number)
         return max(begun, default=0)
@@ -62,7 +55,6 @@ class MomentFormatter:
         return round(100 * min(1, max(0, share)), 2)
 
     def width(self, block: Block) -> float:
-        """Return a block's width on the scrubber, in per cent."""
         return round(max(0.15, self.x(block.until) - self.x(block.since)), 2)
 
     def ticks(self) -> list[int]:

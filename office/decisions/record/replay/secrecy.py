@@ -35,8 +35,6 @@ def words_in(value: object, name: str = "") -> Iterator[str]:
 
 
 class Secrets:
-    """The secret items of a session, and all that was written under them."""
-
     def __init__(self, items: frozenset[str], end: Meeting, contents: Contents) -> None:
         self.items = items
         # A vote need not name the item under which it is held.

@@ -1,7 +1,4 @@
-"""What a page asks about the past, and the answer.
-
-An `hour` is a wall-clock time in microseconds since 1970.
-"""
+"""What a page asks about the past, and the answer."""
 
 from enum import StrEnum, auto
 

@@ -1,4 +1,4 @@
-"""The replay page's list of events, the targets of its previous and next buttons, and its scrubber."""
+"""The replay page's list of events, where its previous and next buttons lead, and its scrubber."""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
@@ -26,8 +26,6 @@ NAMES_NOBODY = frozenset({"CallMade"})
 
 
 class Timeline:
-    """The events in one room that a visitor may know of."""
-
     def __init__(self, visibility: Visibility, room: str) -> None:
         self._visibility, self._replay, self._room = visibility, visibility.replay, room
         here = (entry for entry in visibility.replay.contents.entries if entry.room in ("", room))
@@ -35,7 +33,6 @@ class Timeline:
         self._rows = list(_rows(self._visible))
 
     def last_result(self) -> int:
-        """Return the number of the last event that declared a result, or 0."""
         return max(self._numbers(RESULTS), default=0)
 
     def rows(self, number: int) -> tuple[EventRow, ...]:
@@ -68,7 +65,6 @@ class Timeline:
         return steps
 
     def scrubber(self, hour: int) -> Scrubber:
-        """Return the scrubber for the sitting that is nearest to this time."""
         blocks = sittings_of(self._visibility)
         whole = self._block(1, 0)
         shown = min(
@@ -109,7 +105,6 @@ class Timeline:
         return Block(first, since, max(since, until), title, mark)
 
     def _stretches(self, kind: str) -> Iterator[Block]:
-        """Yield a block for each visible item or speech in the room."""
         visibility = self._visibility
         for stretch in self._replay.contents.stretches[kind]:
             if stretch.room != self._room or visibility.is_closed_at(stretch.first):
@@ -121,7 +116,6 @@ class Timeline:
                 yield self._block(stretch.first, stretch.last)
 
     def _results(self) -> Iterator[Block]:
-        """Yield a block for each declared result, marked as passed, failed or void."""
         status = results_of(self._visibility.end).status
         for entry in self._visible:
             if entry.name in RESULTS and (vote := self._visibility.end.votes.get(entry.vote)):
@@ -171,7 +165,6 @@ def _kind(entry: Entry) -> str:
 
 
 def _within(shown: Block, blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Return the blocks that overlap the one shown."""
     return tuple(
         block for block in blocks if block.since <= shown.until and shown.since <= block.until
     )

@@ -58,7 +58,6 @@ def index(request: PageRequest) -> Response:
 
 
 def step(request: PageRequest) -> Response:
-    """Answer the page's script with what differs from moment to moment."""
     context = get_session(request)
     query = _read_query(request, context)
     values = _values(request, context, query, moment_for(request, context.number, query))
@@ -105,7 +104,6 @@ def _unless_typed(request: PageRequest, context: SessionContext) -> int | None:
 
 
 def _event_before(request: PageRequest, context: SessionContext) -> int | None:
-    """Return the event at which the form was sent."""
     return min(parse_id(request.query.get("from", "")), context.meeting.number) or None
 
 

@@ -57,5 +57,4 @@ class Visibility:
         return self.secrets.text(known.title) if known else ""
 
     def place_of(self, item: str) -> str:
-        """Return an item's number in the agenda, or nothing."""
         return str(self.end.agenda.index(item) + 1) if item in self.end.agenda else ""

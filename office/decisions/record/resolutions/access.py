@@ -1,7 +1,6 @@
 """Loads the resolutions that a page is about, after checking the user's rights in the session.
 
-A resolution is identified by its agenda item. It is submitted when it is sent for signature, and is
-locked from then on. It is `closed` if it rests on a closed sitting.
+A resolution is `closed` if it rests on a closed sitting.
 """
 
 from collections.abc import Collection

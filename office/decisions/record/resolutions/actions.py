@@ -116,7 +116,6 @@ def _edit(
 def _confirm(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Settle a point that needs no change of the text."""
     if not request.form.get("matter"):
         raise UserError("doors.form_expired")
     forbidden = (point.matter.id for point in resolution.checks if point.why == FORBIDDEN)
@@ -245,7 +244,6 @@ def _add_recipients(
 def _relate(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Record that the resolution amends, replaces or annuls another."""
     name = name_in(request.form.get("notation", ""), request.form.get("year", ""))
     if (kind := request.form.get("kind")) not in KINDS:
         raise UserError("doors.form_expired")

@@ -28,7 +28,6 @@ class AdoptedResolution(Struct, frozen=True):
 
 
 def adopted_in(settings: Settings, office: Engine, account: Account) -> list[AdoptedResolution]:
-    """Return a session's adopted resolutions in agenda order, from what the office has stored."""
     with office.connect() as connection:
         resolutions = resolutions_of(connection, account)
         return [
@@ -59,7 +58,6 @@ def _adopted(connection: Connection, resolution: VotedResolution) -> AdoptedReso
 
 
 def build_preview(resolution: VotedResolution, now: int = 0) -> Official:
-    """Return the paper with a mark that says that it is not certified."""
     official = resolution.official(now)
     marks = official.mark, text("vi", "resolutions.uncertified")
     return replace(official, mark=" · ".join(filter(None, marks)), origin=resolution.origin)

@@ -1,6 +1,6 @@
 """Annexes in files of their own, whose words are added to a resolution's draft.
 
-`doubt` says why a person should check the result.
+An annex's `doubt` says why a person should check what was read.
 """
 
 from msgspec import Struct, convert, field
@@ -99,7 +99,6 @@ def read_annexes(office: Engine, settings: Settings, row: ResolutionWithText) ->
 
 
 def _read(office: Engine, settings: Settings, annex: AttachedAnnex) -> AttachedAnnex:
-    """Return an annex with its words, or unchanged while its pages are being made."""
     with office.connect() as connection:
         version = sources.version_of(connection, annex.version)
         if version and sources.is_in_work(connection, version.rendition):

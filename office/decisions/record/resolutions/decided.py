@@ -24,8 +24,6 @@ _NORMATIVE = re.compile(
 
 
 class DraftDecision(Struct, frozen=True, kw_only=True):
-    """The valid result of the vote on one draft resolution."""
-
     item: str
     vote: str
     passed: bool
@@ -64,7 +62,6 @@ class DraftDecision(Struct, frozen=True, kw_only=True):
 
 
 def draft_decisions(account: Account) -> list[DraftDecision]:
-    """Return the decisions on a session's draft resolutions, in agenda order."""
     standing = {decision.item: decision for decision in account.decisions}
     decisions = []
     for item in (entry for entry in account.export.agenda if entry.id in standing):

@@ -1,7 +1,6 @@
 """Loads which act changes which. `office.decisions.record.life.force` says what follows from that.
 
-It is either recorded with a session's resolution, or a link: a row of `links` that was typed or
-read from an imported text.
+A relation is either recorded with a session's resolution, or a row of `links`.
 """
 
 import re
@@ -145,7 +144,6 @@ class Effects:
         return [relation for relation in found if not relation.proposed]
 
     def dates_of(self, key: str) -> list[Relation]:
-        """Return the dates that an act gives its own parts."""
         return self.history.dates.get(key, [])
 
     def state(self, act: IssuedResolution, day: date) -> str:

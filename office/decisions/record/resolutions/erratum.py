@@ -1,7 +1,6 @@
 """The letter that corrects an issued resolution's form or typing: Decree 30/2020, Article 18(3).
 
-A subject is the key under which a paper is stored; the letter's subject holds the id of the edition
-that it corrects.
+The letter's subject holds the id of the edition that it corrects.
 """
 
 from msgspec import Struct

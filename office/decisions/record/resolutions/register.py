@@ -1,8 +1,4 @@
-"""Loads the acts of the register: the sessions' resolutions, and those entered or imported.
-
-A session's resolution is called recorded or kept, and has its id as its key. An entered act was
-typed or imported, and has a key such as `n12`.
-"""
+"""Loads the acts of the register: the sessions' resolutions, and those entered or imported."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
@@ -77,8 +73,6 @@ class IssuedResolution(Struct, frozen=True):
 
 
 class ActIndex:
-    """Acts indexed by key, by number and, for laws, by name."""
-
     def __init__(self, acts: Iterable[IssuedResolution]) -> None:
         self.by_key = {act.key: act for act in acts}
         self._by_number: dict[str, list[IssuedResolution]] = defaultdict(list)

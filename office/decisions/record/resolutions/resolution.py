@@ -383,7 +383,6 @@ class VotedResolution:
 
     @property
     def origin(self) -> str:
-        """The name by which its DOCX identifies it."""
         subject = subject_of(self.account.session, self.item)
         return origin_name(self.account.export.session.council, subject)
 

@@ -45,7 +45,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def choose(request: PageRequest) -> Response:
-    """Replace the draft with the chosen version, the uploaded file or the typed text."""
     context = visit(request)
     path = context.requested(request).path
     try:

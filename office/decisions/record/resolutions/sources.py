@@ -69,7 +69,6 @@ def version_of(connection: Connection, id: int | None) -> VersionDetails | None:
 
 
 def is_in_work(connection: Connection, rendition: int) -> bool:
-    """Return whether a file's pages are still being made, or its scans read."""
     queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
     return bool(
         connection.scalar(select(unfinished.c.job).filter_by(rendition=rendition).where(queued))
@@ -137,6 +136,5 @@ def _from_word(docx: bytes) -> tuple[list[Block], list[Block]]:
 
 
 def _has_annexes(connection: Connection, version: VersionDetails) -> bool:
-    """Return whether the version's dossier has a document that is an annex."""
     identity = {"session": version.session, "item": version.item, "kind": Kind.ANNEX}
     return bool(connection.scalar(select(documents.c.id).filter_by(**identity).limit(1)))

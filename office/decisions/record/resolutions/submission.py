@@ -112,7 +112,6 @@ def _printed(job: Job, resolution: VotedResolution) -> Official:
 
 
 def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
-    """Enter the typeset paper in the outgoing register, and return its id."""
     session, head = resolution.account.session, resolution.account.export.head.digest
     title, link = full_title(resolution.title), resolution.path
     if resolution.withheld:  # register, notices and mail reach people outside the closed sitting
@@ -125,7 +124,6 @@ def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
 
 
 def full_title(title: str) -> str:
-    """Return a title with the word for a resolution before it."""
     inline = title if title[1:2].isupper() else title[:1].lower() + title[1:]
     return text("vi", "resolutions.full_title", title=inline)
 

@@ -39,6 +39,7 @@ from office.decisions.record.resolutions.store import (
     store_text,
 )
 from office.decisions.record.resolutions.tables import resolutions, watched
+from office.decisions.record.resolutions.text.final_text import Edit
 from office.decisions.record.resolutions.voted_draft import (
     lacks_voted,
     read_voted,
@@ -75,7 +76,6 @@ def follow_soon(connection: Connection, session: int) -> None:
 
 
 def is_followed(connection: Connection, session: int) -> bool:
-    """Return whether a job that updates or reads a session's resolutions is queued or running."""
     active = jobs.c.kind.in_((FOLLOW.name, READ.name)) & jobs.c.state.in_(ACTIVE)
     query = select(jobs.c.id).where(active, jobs.c.args["session"].as_integer() == session)
     return connection.scalar(query.limit(1)) is not None
@@ -110,7 +110,6 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
 
 
 def _both_parts(office: Engine, settings: Settings, account: Account) -> tuple[Account, Account]:
-    """Return the whole account and the open one."""
     whole, open_account = (
         account_in(settings, office, account.session, part)
         if account.has_closed_part and account.part is not part
@@ -253,7 +252,7 @@ def _has_voted(connection: Connection, session: int, after: int) -> bool:
 
 
 def choose_version(
-    connection: Connection, row: ResolutionWithText, version: int, chosen: object
+    connection: Connection, row: ResolutionWithText, version: int, chosen: Edit
 ) -> None:
     """Replace a resolution's draft with another version, which the job will then read."""
     columns: TextColumns = {**UNREAD, "reading": True, "version": version, "chosen": chosen}

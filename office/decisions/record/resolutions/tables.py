@@ -74,7 +74,7 @@ texts = Table(
     Column("chosen", JSON(none_as_null=True)),  # an `Edit`, if somebody chose or typed the draft
     Column("reading", Boolean, nullable=False, default=False),
     Column("issued_at", BigInteger),  # when the delegates got this very draft
-    Column("draft", JSON, nullable=False, default=[]),  # of `Piece`
+    Column("draft", JSON, nullable=False, default=[]),  # of `Fragment`
     Column("doubts", JSON, nullable=False, default=[]),  # why a person should check the draft
     Column("edits", JSON, nullable=False, default=[]),  # of `Edit`
     Column("locked", JSON(none_as_null=True)),  # the `Official` that was submitted

@@ -108,7 +108,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str, object]:
-    """Return the values of the side panel: source, recipients, relations and annexes."""
     if resolution.row is None:
         return {"version": None, "from_pages": False, "unlisted": []}
     version = sources.version_of(request.db, resolution.row.version)
@@ -141,7 +140,6 @@ def _changed_words(resolution: VotedResolution) -> dict[str, list[tuple[str, boo
 
 
 def difference(request: PageRequest) -> Response:
-    """Show how the final text, title and recipients differ from the voted draft."""
     context, language = visit(request), request.user.language
     resolution = _require_text(context.requested(request))
     sides = resolution.voted.fragments or resolution.draft, resolution.revised.fragments

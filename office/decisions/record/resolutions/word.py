@@ -73,7 +73,6 @@ class _ResolutionTarget(WordTarget):
         )
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
-        """Save the accepted changes as edits, with any new title and recipients."""
         resolution = self.resolution
         id = resolution.row.id if resolution.row else 0
         edits = self._edits(taken.blocks, new_edit(self.request, resolution.next_edit))

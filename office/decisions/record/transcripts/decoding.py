@@ -82,7 +82,6 @@ class Decoder:
         return _on_recording(without_inventions(words, prompt), spans, starts)
 
     def _generate(self, encoded: Any, prompt: str, beams: int, seconds: float) -> list[int]:
-        """Return the text tokens that the model writes for an encoded window."""
         previous = self._tokenizer.encode(f" {prompt}") if prompt else []
         start = self._whisper.get_prompt(
             self._tokenizer, previous, without_timestamps=not self._timestamps

@@ -1,7 +1,4 @@
-"""What a secretary does to a transcript: type, correct or confirm it, or have it made again.
-
-To confirm a transcript is to vouch that it was checked.
-"""
+"""What a secretary does to a transcript: type, correct or confirm it, or have it made again."""
 
 from collections.abc import Mapping
 

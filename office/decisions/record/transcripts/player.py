@@ -19,8 +19,6 @@ from office.sessions.session.access import SessionContext
 
 
 class Player(NamedTuple):
-    """The addresses of a speech's audio and film, and its waveform as an SVG path and box."""
-
     sound: str
     seconds: float
     digest: str

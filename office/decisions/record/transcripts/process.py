@@ -47,7 +47,6 @@ class RecogniserProcess:
 
 @contextmanager
 def start_recogniser(settings: Settings) -> Iterator[RecogniserProcess]:
-    """Start the child process, and yield it once its model is loaded."""
     with start_child(child_command(recogniser.__name__, settings), child_environment()) as child:
         client = RecogniserProcess(child)
         client.answer(PATIENCE)  # the first answer says that the model is loaded

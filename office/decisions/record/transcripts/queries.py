@@ -27,7 +27,6 @@ class Word(Struct, frozen=True, omit_defaults=True):
 
 
 def speech_texts(connection: Connection, session: int) -> dict[str, SpeechText]:
-    """Return the text of each speech that has one, by the speech's id."""
     texts: dict[tuple[str, bool], list[str]] = {}
     for speech, confirmed_by, text in connection.execute(_in_order(session, passages.c.text)):
         texts.setdefault((speech, confirmed_by is not None), []).append(text)
@@ -35,7 +34,6 @@ def speech_texts(connection: Connection, session: int) -> dict[str, SpeechText]:
 
 
 def words_in(connection: Connection, session: int) -> dict[str, list[Word]]:
-    """Return the words of each speech that has any, by the speech's id."""
     result: dict[str, list[Word]] = {}
     for speech, _, words in connection.execute(_in_order(session, passages.c.words)):
         result.setdefault(speech, []).extend(convert(words, list[Word]))

@@ -42,7 +42,6 @@ def in_passages(words: Iterable[Word]) -> list[list[Word]]:
 
 
 def _ends(passage: list[Word], following: Word) -> bool:
-    """Return whether a passage should end before the following word."""
     last = passage[-1]
     rests = last.text.endswith((".", "?", "!")) or following.start - last.end >= PAUSE
     return len(passage) >= (SHORTEST if rests else LONGEST)

@@ -27,8 +27,6 @@ HAS_TEXT = exists().where(passages.c.transcript == transcripts.c.id)
 
 
 class _FoundPassage(Transcript, frozen=True):
-    """A passage that matches a search, with its transcript."""
-
     text: str
     words: list[dict[str, Any]]
 
@@ -68,7 +66,6 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 
 
 def _hit(language: str, passage: _FoundPassage) -> Hit:
-    """Return a search result that leads to the second at which a passage begins."""
     start = passage.words[0]["start"]
     minute = text(
         language, "transcripts.minute", hour=passage.hour, at=clock(round(start * SECOND))

@@ -43,7 +43,6 @@ def speeches_of(account: Account) -> dict[str, Speech]:
 
 
 def _speech(account: Account, record: SpeechRecord) -> Speech:
-    """Return a speech with its sitting, its speaker's description and the items above it."""
     happening = account.by_number[int(record.id)]
     return Speech(
         session=account.session,

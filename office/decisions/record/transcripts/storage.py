@@ -1,7 +1,4 @@
-"""Reads and writes the transcript of one speech. A writer must hold the office's write lock.
-
-A transcript's revision counts its changes.
-"""
+"""Reads and writes the transcript of one speech. A writer must hold the office's write lock."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

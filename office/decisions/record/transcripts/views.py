@@ -37,8 +37,6 @@ class ListedTranscript(Transcript, frozen=True):
 
 
 class TranscriptOverview(NamedTuple):
-    """What the playback page shows of a session's transcripts."""
-
     speeches: list[Speech]
     item_titles: dict[str, str]
     rows: dict[str, ListedTranscript]
@@ -77,7 +75,6 @@ def show_speech(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Save a speech's form, and return to its page with offers to repeat the corrections."""
     context, account, speech = _get_speech(request)
     player, path = player_of(request, context, speech), path_of(context.number)
     edits = []
@@ -159,7 +156,6 @@ def _speech_page(
 
 
 def _start_second(request: PageRequest, text: dict[int, list[Word]]) -> float:
-    """Return where the page opens: at a numbered word, or at a second."""
     words = [word for passage in text.values() for word in passage]
     if "word" in request.query and (index := parse_id(request.query["word"])) < len(words):
         return words[index].start

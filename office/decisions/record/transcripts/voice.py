@@ -81,7 +81,6 @@ def clarify(samples: Samples) -> Samples:
 
 
 def level(samples: Samples) -> Samples:
-    """Return the sound scaled to a standard loudness."""
     return samples * np.float32(LEVEL / max(float(samples.std()), LEVEL / MAX_GAIN))
 
 

@@ -116,7 +116,7 @@ def relation(request: PageRequest) -> Response:
         return form
 
     def save(tx: Change, effects: Effects, life: Life, form: LinkForm) -> str:
-        typed = dict(form.data) | {"redates": form.redates.data or ""}
+        typed: dict[str, Any] = dict(form.data) | {"redates": form.redates.data or ""}
         if form.part.data != form.part.object_data:
             excepts = "trừ" in form.part.data.lower()  # then it names the places that remain
             typed["places"] = "" if excepts else encode_places(places_in(form.part.data))

@@ -1,6 +1,6 @@
 """What `test_repeats.py` shares with other tests."""
 
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 
 
 def texts(account):

@@ -8,7 +8,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.meeting import Item
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from office.public.publishing.sessions.serializers import SessionSerializer
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.record.records import Recorded

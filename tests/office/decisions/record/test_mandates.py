@@ -10,7 +10,7 @@ from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.sitting.suspensions import RecordSuspensions
 from office.decisions.record.annexes.attendance import attendance
 from office.decisions.record.annexes.contents import AnnexContext
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from office.public.publishing.sessions import serializers
 from office.public.publishing.sessions.public import delegate_key
 from tests.hub.meeting.sentences import CHAIR, CLERK

@@ -11,7 +11,7 @@ from office.decisions.record.account import Part
 from office.decisions.record.annexes.files import annex_contents
 from office.decisions.record.archive import verify
 from office.decisions.record.archive.record import record_of, write_record
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.rules import Entry, ManualEdit, apply_edits, screened
 from office.decisions.record.personal_reasons import states_any, trace_of, without_reasons
 from office.text.official.document import Style

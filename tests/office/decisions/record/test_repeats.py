@@ -16,7 +16,7 @@ from hub.meeting.votes.vote_quorum import AwaitQuorum
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.decisions.record.archive.akoma import debate_xml
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.drafting.sittings import undated
 from office.decisions.record.minutes.adoption import adoption
 from office.decisions.record.resolutions.decided import draft_decisions

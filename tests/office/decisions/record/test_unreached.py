@@ -5,7 +5,7 @@ import pytest
 from office.decisions.record.account import Part
 from office.decisions.record.annexes.files import annex_contents
 from office.decisions.record.archive.akoma import debate_xml
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from tests.hub.golden.journals import FOLDER
 from tests.office.decisions.record.accounts import account_of
 from tests.office.decisions.record.drafting_helpers import golden_account

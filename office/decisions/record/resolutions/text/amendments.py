@@ -51,7 +51,7 @@ class Amending:
         return keys[1] if keys[1:] and self._units[head].level == 1 else head
 
     def carry_out(self, order: Order, stem: str) -> list[str]:
-        """Apply an order, and return the keys of the changed fragments. Raise Doubt if it is unclear.
+        """Apply an order, and return the keys of the changed fragments. Raise Doubt if unclear.
 
         The keys of new fragments begin with `stem`.
         """
@@ -69,7 +69,10 @@ class Amending:
         return [key for key, unit in self._units.items() if unit.level and unit.place == place]
 
     def _within(self, place: Place) -> list[str]:
-        """Return the keys of all fragments of the unit at a place. Raise Doubt unless there is one."""
+        """Return the keys of all fragments of the unit at a place.
+
+        Raise Doubt unless there is one.
+        """
         if place.level and len(self._heads(place)) != 1:
             raise Doubt("no_place")
         level = place.level
@@ -122,7 +125,6 @@ class Amending:
         return end
 
     def _add(self, order: Order, stem: str) -> list[str]:
-        """Insert a new unit, and return its keys."""
         place = order.place
         if self._heads(place) and not (order.fresh or order.after):  # or words added to it?
             raise Doubt("unclear")
@@ -139,7 +141,6 @@ class Amending:
 
 
 def _with_number(order: Order) -> str:
-    """Return an order's new text, beginning with the number of its unit."""
     level, mark = mark_in(order.new)
     if mark and (level, mark[1]) != (order.place.level, order.place.own):
         raise Doubt("unclear")

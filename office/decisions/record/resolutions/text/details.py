@@ -37,7 +37,6 @@ class Details(Struct, frozen=True):
 
 
 def details_in(blocks: Sequence[Block]) -> Details:
-    """Read a draft's title and recipients, and whether its number contains the year."""
     lines = [tidy(line) for block in blocks for text in _texts(block) for line in text.splitlines()]
     lines = [line for line in lines if any(map(str.isalnum, line))]
     head = takewhile(lambda line: not (_KIND.match(line) or _BODY.match(line)), lines)

@@ -21,7 +21,6 @@ _END = re.compile(r"\s*\.?\s*/\s*\.$")
 
 
 def blanks_in(fragments: Sequence[Piece]) -> list[str]:
-    """Return the keys of the paragraphs that still wait for a number or a date."""
     return [p.key for p in fragments if isinstance(p.block, Paragraph) and _BLANK.search(p.text)]
 
 

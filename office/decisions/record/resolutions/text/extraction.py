@@ -65,7 +65,6 @@ def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
 
 
 def _normalize(block: Block) -> Block:
-    """Return a block with tidy text and the decree's style."""
     if isinstance(block, Table):  # a row is typed in one line
         heads, *rows = (tuple(map(tidy, row)) for row in (block.heads, *block.rows))
         return replace(block, heads=heads, rows=tuple(rows))

@@ -64,7 +64,6 @@ class Point(Struct, kw_only=True):
 
     @property
     def open(self) -> bool:
-        """Whether a person has yet to settle it."""
         return bool(self.why) and self.settled is None
 
 

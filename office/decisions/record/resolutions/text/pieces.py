@@ -1,6 +1,6 @@
 """A text as a list of keyed fragments, and the numbering of its articles, clauses and points.
 
-A mark is the number that it begins with.
+Each of those is a unit (of level 1, 2 or 3), and its mark is the number that it begins with.
 """
 
 import re
@@ -203,7 +203,6 @@ def _is_next(before: str, number: str) -> bool:
 
 
 def _sibling_numbers(fragments: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
-    """Return the numbers of the units by key, grouped by parent and level."""
     rows: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
     for key, unit in units_of(fragments).items():
         if unit.level:

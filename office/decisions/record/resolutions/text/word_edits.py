@@ -30,7 +30,10 @@ def edits_from(
     as_printed: Callable[[list[Piece]], list[Piece]],
     first: Edit,
 ) -> list[Edit]:
-    """Return the edits after which `fragments` print as `blocks`. Each has the reason of `first`."""
+    """Return the edits after which `fragments` print as `blocks`.
+
+    Each has the reason of `first`.
+    """
 
     def body() -> list[Piece]:
         return [fragment for fragment in as_printed(fragments) if not fragment.annex]
@@ -169,7 +172,8 @@ def _pair_changed(old: list[Piece], new: list[Piece]) -> Iterator[Pair]:
 def _new_lines(pairs: Iterator[Pair], fragments: list[Piece]) -> dict[str, list[str | None]]:
     """Return the lines that replace each changed fragment. None stands for the fragment as it is.
 
-    A new line joins the fragment above it. What the journal adds to the text has no fragment to edit.
+    A new line joins the fragment above it. What the journal adds to the text has no fragment to
+    edit.
     """
     lines: dict[str, list[str | None]] = {}
     editable = {fragment.key for fragment in fragments}
@@ -184,6 +188,6 @@ def _new_lines(pairs: Iterator[Pair], fragments: list[Piece]) -> dict[str, list[
 
 
 def _typed(fragment: Piece) -> str:
-    """Return a fragment as the editor holds it: a paragraph, or each row of a table, on one line."""
+    """Return a fragment as the editor holds it: a paragraph or a table's row on each line."""
     rows = fragment.text.replace("|\n|", "|\0|").split("\0")
     return "\n".join(map(tidy, rows)).replace("./.", ".")

@@ -30,7 +30,6 @@ def offers_query(
 
 
 def read_offers(request: PageRequest, account: Account) -> dict[Correction, int]:
-    """Return the offered corrections that still apply, each with its number of places."""
     offers, query = [], request.query
     for number in range(MAX_OFFERS):
         with suppress(KeyError, UserError):
@@ -42,5 +41,4 @@ def read_offers(request: PageRequest, account: Account) -> dict[Correction, int]
 
 
 def _session_text(request: PageRequest, account: Account) -> SessionText:
-    """Load the transcripts of all speeches of the session that may have one."""
     return SessionText(request.db, account.session, speeches_of(account))

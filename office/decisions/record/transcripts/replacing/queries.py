@@ -46,8 +46,6 @@ class Replacement(NamedTuple):
 
 
 class SessionText:
-    """The current text of those speeches of a session that the caller may edit."""
-
     def __init__(self, connection: Connection, session: int, speeches: Iterable[str]) -> None:
         texts = speech_texts(connection, session)
         self._words = {id: texts[id].text.split() for id in speeches if id in texts}
@@ -70,7 +68,6 @@ class SessionText:
         return places
 
     def _in_context(self, speech: str, matches: Iterable[Match]) -> Iterator[Place]:
-        """Yield each match with the words around it, and a key that identifies it."""
         words, confirmed = self._words[speech], speech in self._confirmed
         contexts = {
             match: (

@@ -184,7 +184,6 @@ class SpeechWords:
         return min(found, key=lambda start: abs(start - near), default=None)
 
     def changed_passages(self) -> dict[int, list[Word]]:
-        """Return the words of each passage that has changed, by its id."""
         passages: dict[int, list[Word]] = {id: [] for id in self._original}
         for id, word in zip(self._passage_ids, self.words, strict=True):
             passages[id].append(word)

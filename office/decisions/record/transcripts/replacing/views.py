@@ -67,7 +67,6 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    """Apply a correction at the ticked places, or show a new preview if it was retyped."""
     try:
         correction = parse_correction(request.form.get("old", ""), request.form.get("new", ""))
         if not _approves(request, correction):
@@ -81,7 +80,6 @@ def submit(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo one of the user's batches, and report how many places were restored."""
     batch = _batch(request, "".join(filter(str.isalnum, request.form.get("batch", ""))))
     try:
         with storage.rewording(request.site.office, request.acting_user, request.now) as connection:
@@ -112,13 +110,11 @@ def _chosen(request: PageRequest) -> set[str]:
 
 
 def _origin(request: PageRequest) -> dict[str, object]:
-    """Return the speech and the second from which the user came."""
     fields = request.form or request.query
     speech = parse_id(fields.get("speech", ""))
     return {"speech": str(speech), "at": parse_second(fields.get("at", ""))} if speech else {}
 
 
 def _redirect(request: PageRequest, **query: object) -> Response:
-    """Redirect to the preview with these parameters, keeping where the user came from."""
     path = path_of(get_session(request).number)
     return request.redirect(f"{path}/replace?{urlencode(query | _origin(request))}")

@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from office.decisions.record.account import Decision
 from office.decisions.record.annexes.extracts import IssuedMinutes, extract_of
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from tests.office.decisions.record.accounts import account_of
 from tests.office.decisions.record.drafting_helpers import discussing, spoken
 

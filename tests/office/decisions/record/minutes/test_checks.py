@@ -6,7 +6,7 @@ import pytest
 
 from hub.catalogue import text
 from hub.meeting.kinds import VoteStage
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.rules import Entry, ManualEdit, apply_edits
 from office.text.official.document import Style
@@ -27,7 +27,9 @@ LINES = {
     "item:3": ("3", "3. Nghị quyết về chợ"),
 }
 BASE = [
-    Entry(DraftLine(key=key, text=words, events=(1,), item=item, figures=key[-1] == "7"), words)
+    Entry(
+        DraftParagraph(key=key, text=words, events=(1,), item=item, figures=key[-1] == "7"), words
+    )
     for key, (item, words) in LINES.items()
 ]
 PASSED = SimpleNamespace(

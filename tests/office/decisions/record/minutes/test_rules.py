@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES
 from hub.errors import UserError
-from office.decisions.record.drafting import DraftLine, Wording
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.minutes import margin_notes, operations, paper, word
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.queries import minutes_of
@@ -31,7 +31,9 @@ from tests.hub.record.records import everything
 from tests.office.decisions.record.accounts import account_of
 from tests.office.decisions.record.minutes.rules_helpers import minutes, taken_back
 
-COUNT = DraftLine(key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True)
+COUNT = DraftParagraph(
+    key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True
+)
 
 
 @pytest.fixture(scope="module")
@@ -179,7 +181,7 @@ def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
 
 def test_approval_covers_every_line_but_the_journals_count():
     def mark(**texts):
-        lines = [DraftLine(key=key, text=text, events=()) for key, text in texts.items()]
+        lines = [DraftParagraph(key=key, text=text, events=()) for key, text in texts.items()]
         return fingerprint_minutes(Entry(line, line.text) for line in lines)
 
     assert mark(a="Đạt.", journal="7") == mark(a="Đạt.", journal="8") != mark(a="Không đạt.")
@@ -189,7 +191,7 @@ def test_closed_minutes_leave_out_the_sittings_that_were_open_throughout():
     sittings = [SimpleNamespace(id="B1", private=()), SimpleNamespace(id="B2", private=("kín",))]
     closed = SimpleNamespace(export=SimpleNamespace(sittings=sittings))
     keys = ["head", "sitting:B1", "a", "sitting:B2", "b", "part:end"]
-    lines = [DraftLine(key=key, text=key, events=()) for key in keys]
+    lines = [DraftParagraph(key=key, text=key, events=()) for key in keys]
     kept = [line.key for line in of_closed_sittings(closed, lines)]
     assert kept == ["head", "sitting:B2", "b", "part:end"]
 
