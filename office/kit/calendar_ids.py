@@ -20,8 +20,6 @@ _FIRST_CHANGE = select(changes.c.at).order_by(changes.c.id).limit(1)
 
 
 class CalendarIds:
-    """The ids of one council's events."""
-
     def __init__(self, connection: Connection, settings: Settings) -> None:
         self._domain = digest_of(str(connection.scalar(_FIRST_CHANGE)))[:24]
         sent = connection.execute(select(*sent_events.c["key", "host"]))
@@ -37,7 +35,6 @@ def _host_of(settings: Settings) -> str:
 
 
 def _store_host(job: Job) -> None:
-    """Store the host name in the ids that earlier releases sent, which a migration cannot know."""
     with write(job.office) as connection:
         unknown = sent_events.update().filter_by(host="")
         connection.execute(unknown.values(host=_host_of(job.settings)))

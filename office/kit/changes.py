@@ -6,9 +6,6 @@
 
 Data that needs no audit trail (job progress, read notices, the search index) belongs in separate
 tables, written with `db.engine.write(engine)` or `tx.connection`.
-
-A change is one such logged transaction, and a revision is what it did to one row. A slice is a
-feature package of the office; its `changed` hook is called before each change commits.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -91,7 +88,6 @@ class Change:
         return self.id if self._rows else 0
 
     def insert(self, table: Table, /, **values: object) -> Any:
-        """Add a row and return its id."""
         statement = table.insert().returning(table)
         row = self.connection.execute(statement, _strip_nul(values)).mappings().one()
         check_new_row(self.connection, table, row)
@@ -209,7 +205,6 @@ class Change:
         return encode(row)
 
     def _log_and_index(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
-        """Log a row and update its entry in the search index, unless it is unchanged."""
         if before != after:
             self._log(table, id, before, after)
             index(self.connection, table, id)
@@ -248,7 +243,6 @@ def change(engine: Engine, acting_user: ActingUser, now: int) -> Iterator[Change
 
 
 def _call_hooks(tx: Change) -> None:
-    """Call every slice's `changed` hook, if the change has written anything."""
     for changed in implementations_of(CHANGED) if tx.touched else ():
         changed(tx)
 
@@ -281,7 +275,6 @@ def history(connection: Connection, table: Table, id: Id) -> list[Revision]:
 
 
 def revisions(connection: Connection, change_id: int) -> list[Revision]:
-    """Return the revisions of one change, in the order they were made."""
     return _load_revisions(connection, changes.c.id == change_id)
 
 
@@ -300,7 +293,6 @@ def _strip_nul(values: Values) -> Values:
 
 
 def version_column(table: Table) -> ColumnElement[int]:
-    """Return `version` as a column, for a query that reads many rows of the table."""
     latest = select(func.coalesce(func.max(changed_rows.c.change), 0)).where(
         changed_rows.c.table_name == table.name, changed_rows.c.row_id == table.c.id.cast(Text)
     )
@@ -308,7 +300,6 @@ def version_column(table: Table) -> ColumnElement[int]:
 
 
 def has_changed(person: str, table: Table) -> ColumnElement[bool]:
-    """Return the condition that a person has added or changed a row of a logged table."""
     theirs = select(changes.c.id).join_from(changed_rows, changes).where(changes.c.actor == person)
     return theirs.where(
         changed_rows.c.table_name == table.name, changed_rows.c.row_id == table.c.id.cast(Text)
@@ -320,7 +311,6 @@ def _row_condition(table: Table, id: Id) -> ColumnElement[bool]:
 
 
 def _load_revisions(connection: Connection, condition: ColumnElement[bool]) -> list[Revision]:
-    """Return the logged revisions that meet a condition, oldest first, with their rows decoded."""
     query = select(changed_rows.join(changes)).where(condition).order_by(*changed_rows.primary_key)
     result = []
     for row in connection.execute(query).all():

@@ -1,9 +1,7 @@
 """Declares which columns can hold a citizen's own text or details, and erases them on request.
 
-The sender is the citizen, and a matter is what they sent, such as a petition or a report. Rows and
-columns that are the sender's own are deleted or emptied here. Where others retell the sender's
-words, `office/public/citizen_inbox/mentions.py` masks them. A logged table is one whose rows are also
-copied into the change log.
+Rows and columns that are the sender's own are deleted or emptied here. Where others retell the
+sender's words, `office/public/citizen_inbox/mentions.py` masks them.
 """
 
 from collections import defaultdict
@@ -135,7 +133,6 @@ def declarations(*fates: Fate) -> list[Declaration]:
 def erase_rows(
     connection: Connection, whose: Whose, ids: Collection[object] | Select[Any]
 ) -> Erased:
-    """Delete or blank all that is declared as these senders' own."""
     erased = Erased([], defaultdict(set))
     for declared in declarations(Fate.DELETED, Fate.BLANKED):
         if declared.whose is whose:
@@ -150,7 +147,6 @@ def _erase(
     ids: Collection[object] | Select[Any],
     erased: Erased,
 ) -> None:
-    """Delete or blank the senders' rows of one declaration, and note the result in `erased`."""
     table, is_deleted = declared.key.table, declared.fate is Fate.DELETED
     columns = [table.c[name] for name in declared.names]
     blanks = {column: None if column.nullable else "" for column in columns}

@@ -1,8 +1,4 @@
-"""The confirmation page for an action that cannot be undone.
-
-A subject is the key of a row, such as `petition:12`. Its dependents are the open tasks and public
-pages that a change to that row would affect.
-"""
+"""The confirmation page for an action that cannot be undone."""
 
 from collections.abc import Callable, Collection
 from urllib.parse import urlencode
@@ -82,14 +78,12 @@ def confirm_dependents(
 
 
 def read_reason(request: PageRequest) -> str:
-    """Return the form's `reason`, which must not be empty."""
     if not (reason := read_remark(request, "reason")):
         raise UserError("outgoing.reason_needed")
     return reason
 
 
 def read_remark(request: PageRequest, field: str) -> str:
-    """Return an optional text field of the form, or refuse it if it is too long."""
     remark = tidy(request.form.get(field, ""))
     if len(remark) > MAX_REASON_LENGTH:
         raise UserError("parts.too_long", count=len(remark), limit=MAX_REASON_LENGTH)

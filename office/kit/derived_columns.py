@@ -30,12 +30,10 @@ def text_key(text: str) -> str:
 
 
 def name_key(name: str) -> str:
-    """Return a sort key that orders people by given name."""
     return text_key(given(name)) + text_key(name)
 
 
 def text_column(name: str, *, index: bool = False) -> Column[str]:
-    """Return a text column that may not be NULL."""
     return Column(name, Text, nullable=False, index=index)
 
 
@@ -51,7 +49,6 @@ def order_column(source: str, *, person: bool = False) -> Column[str]:
 
 
 def words_column(*sources: str) -> Column[str]:
-    """Return the column `words`, which a list's search field matches against."""
     info = {"derive": lambda row: " " + normalize_text(" ".join(row[source] for source in sources))}
     return Column("words", Text, nullable=False, info=info)
 
@@ -74,7 +71,6 @@ def derived_values(table: Table, row: Mapping[Any, Any]) -> dict[str, str]:
 
 
 def empty_text_values(table: Table) -> dict[str, Any]:
-    """Return an empty string for each non-nullable text column."""
     return {
         column.name: ""
         for column in table.c

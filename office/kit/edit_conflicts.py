@@ -14,8 +14,6 @@ from office.kit.fingerprints import fingerprint_of
 
 
 class Editing(Struct, frozen=True):
-    """The submitted form, and when its page was made."""
-
     opened: int
     form: dict[str, str]
     sent_elsewhere: Select[int]  # the times at which this account has since sent other pages
@@ -106,7 +104,6 @@ def check_overwrite(
 
 
 def choice_name(connection: Connection, table: Table, column: str, value: object) -> str | None:
-    """Return the name of the row that a column refers to, or None if it is no reference."""
     for key in table.c[column].foreign_keys:
         columns = key.column.table.c
         label = next((columns[name] for name in ("name", "title") if name in columns), key.column)
@@ -135,7 +132,6 @@ def _is_number(value: object) -> bool:
 
 
 def _as_typed(value: object) -> str | None:
-    """Return a text, number, date or list of lines as a form shows it, or else None."""
     if _is_number(value):
         return str(value).removesuffix(".0")
     if isinstance(value, date):

@@ -48,7 +48,6 @@ class Export:
     rows: Sequence[Sequence[Value]]
 
     def widths(self) -> list[int]:
-        """Return the width of each column in characters."""
         columns = zip(self.headings, *self.rows[:200], strict=True)
         return [4 + min(32, max(len(_plain_text(value)) for value in column)) for column in columns]
 
@@ -58,7 +57,6 @@ def as_xlsx(export: Export) -> bytes:
 
 
 def as_sheets(exports: Mapping[str, Export]) -> bytes:
-    """Return one workbook with a sheet of each name."""
     book = Workbook(write_only=True)
     for name, export in exports.items():
         _add_sheet(book, name, export)
@@ -68,7 +66,6 @@ def as_sheets(exports: Mapping[str, Export]) -> bytes:
 
 
 def _add_sheet(book: Workbook, name: str, export: Export) -> None:
-    """Add a worksheet with the title, the note, frozen headings with filters, and the rows."""
     sheet = book.create_sheet(name)
     for index, width in enumerate(export.widths()):
         sheet.column_dimensions[column_letter(index)].width = width
@@ -135,7 +132,6 @@ def _fill_run(run: CT_R, value: Value) -> None:
 
 
 def _new_document(title: str) -> Document:
-    """Return an empty document in landscape A4."""
     document = docx.Document()
     properties = document.core_properties
     page = document.sections[0]
@@ -154,7 +150,6 @@ def _new_document(title: str) -> Document:
 
 
 def _add_table(document: Document, export: Export) -> Table:
-    """Add a table with a repeating header row and one empty row."""
     table: Table = document.add_table(2, len(export.headings), "Table Grid")
     table.autofit = False
     widths = [width**0.7 for width in export.widths()]  # long texts can wrap, dates can't

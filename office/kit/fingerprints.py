@@ -9,7 +9,6 @@ FINGERPRINT_LENGTH = 16
 
 
 def new_form_id() -> str:
-    """Return a random id for a form."""
     return secrets.token_hex(16)
 
 

@@ -17,13 +17,11 @@ _ILLEGAL = re.compile(r"[\x00-\x08\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
 def font_path(family: str, weight: int) -> Path:
-    """Return the file of one family (`sans`, `serif`, `signs`) and weight (400, 700)."""
     return BUNDLE / f"{family}-{weight}.ttf"
 
 
 @cache
 def supported_characters(family: str) -> frozenset[str]:
-    """Return every character that a font family covers."""
     from fontTools.ttLib import TTFont  # type: ignore[import-untyped]
 
     with TTFont(font_path(family, 400), lazy=True) as font:

@@ -49,7 +49,6 @@ def format_weekday(language: str, day: date, this_year: int) -> str:
 
 
 def format_duration(language: str, seconds: int) -> str:
-    """Format a duration in minutes and any remaining seconds."""
     minutes, rest = divmod(seconds, 60)
     minutes_text = text(language, "office.unit_minutes", count=minutes) if minutes else ""
     seconds_text = text(language, "office.unit_seconds", count=rest) if rest or not minutes else ""

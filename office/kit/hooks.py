@@ -1,8 +1,4 @@
-"""Hooks, by which a package calls packages that it may not import, and the values they pass.
-
-A slice is a feature package of the office. A subject is the key of the row that a page or a task is
-about, such as `petition:12`. A paper is an official document in the incoming or outgoing register.
-"""
+"""Hooks, by which a package calls packages that it may not import, and the values they pass."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from enum import Enum, StrEnum, auto
@@ -34,7 +30,6 @@ class Hook[T]:
         self.reach = reach
 
     def implement(self, value: T) -> HookImplementation:
-        """Return the entry for a slice's `hooks`."""
         return HookImplementation(self, value)
 
 

@@ -64,7 +64,6 @@ def build_calendar(
 
 
 def _event(appointment: Appointment, organizer: str, attendee: str) -> Component:
-    """Return an appointment as an event."""
     from icalendar import Event
 
     event = Event()
@@ -88,7 +87,6 @@ def _event(appointment: Appointment, organizer: str, attendee: str) -> Component
 
 
 def _zone() -> Component:
-    """Return Vietnam's time zone."""
     from icalendar import Timezone, TimezoneStandard
 
     standard = TimezoneStandard()
@@ -126,6 +124,5 @@ def _in_utc(local: datetime) -> datetime:
 
 
 def _one_line(value: str) -> str:
-    """Return a text on a single line and without control characters, ready for icalendar."""
     line = "".join(filter(str.isprintable, " ".join(value.split())))
     return line.replace("\\N", f"\\{_SPACER}N")

@@ -1,7 +1,4 @@
-"""Secret keys for links that work without an account. Only their digests are stored.
-
-A link is a row that grants somebody access. Its key is the secret at the end of the URL.
-"""
+"""Secret keys for links that work without an account. Only their digests are stored."""
 
 import secrets
 
@@ -43,14 +40,12 @@ class LinkKeys(Struct, frozen=True):
     path: str
 
     def new(self, connection: Connection, link: int, now: int) -> str:
-        """Make and return a new key for a link."""
         key = secrets.token_urlsafe(32)
         row = {"digest": digest_of(key), "link": link, "expires_at": now + VALID_DAYS * DAY}
         connection.execute(self.table.insert().values(row))
         return key
 
     def drop(self, connection: Connection, key: str) -> None:
-        """Delete a key, so that it opens nothing any more."""
         connection.execute(self.table.delete().filter_by(digest=digest_of(key)))
 
     def url(self, settings: Settings, key: str) -> str:

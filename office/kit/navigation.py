@@ -1,10 +1,4 @@
-"""Build the navigation: the areas and entries that a user may open, with their counters.
-
-An area is a top-level section of the menu. An entry is a link in it, declared by a slice (a feature
-package). An entry with a `parent` is shown as a tab of that one. An outside user works only for a
-department or commune. A workspace is the body being worked for: the council or the National
-Assembly delegation.
-"""
+"""Build the navigation: the areas and entries that a user may open, with their counters."""
 
 import logging
 import re
@@ -37,8 +31,6 @@ log = logging.getLogger(__name__)
 
 
 class Link(Struct, frozen=True, kw_only=True):
-    """A navigation entry, translated for display."""
-
     label: str
     path: str
     counted: list[str] = []  # paths of the entries whose counts it sums
@@ -125,7 +117,6 @@ def _group_entries(entries: dict[str, Entry]) -> list[tuple[Entry, dict[str, Ent
 def make_link(
     request: PageRequest, label: str, path: str, pages: dict[str, Entry], current: str | None
 ) -> Link:
-    """Return a menu link for a group of pages, highlighted if `current` is one of them."""
     return Link(
         label=text(request.user.language, label),
         path=path,
@@ -140,7 +131,6 @@ def shown_session(request: PageRequest) -> int:
 
 
 def active_entries() -> list[Entry]:
-    """Return the entries of all slices that are switched on, in the menu's order."""
     entries = (entry for slice_ in active_slices() for entry in slice_.entries)
     return sorted(entries, key=lambda entry: (entry.last, entry.order))
 
@@ -174,7 +164,6 @@ def is_outside(request: PageRequest) -> bool:
 def _outside_navigation(
     request: PageRequest, entries: dict[str, Entry], current: str | None
 ) -> Navigation:
-    """Return the menu of a department or commune, which has a few pages and no areas."""
     ordered = sorted(entries.items(), key=lambda pair: pair[1].outside)
     groups = {path: {path: entry} for path, entry in ordered if entry.outside}
     others: dict[str, Entry] = {}
@@ -193,7 +182,6 @@ def _outside_navigation(
 
 
 def area_finder() -> Callable[[str], Area]:
-    """Return a function that gives the menu area of a link, or Today's if it is in none."""
     areas = {
         start.partition("?")[0].partition("/{")[0]: entry.area
         for entry in reversed(active_entries())
@@ -212,7 +200,6 @@ def area_finder() -> Callable[[str], Area]:
 
 
 def entry_counts(request: PageRequest, only: Collection[str] = ()) -> dict[str, int]:
-    """Return the counters of the entries with these paths, or of all."""
     by_path = {
         path: _count(request, entry)
         for path, entry in allowed_entries(request).items()
@@ -222,7 +209,6 @@ def entry_counts(request: PageRequest, only: Collection[str] = ()) -> dict[str, 
 
 
 def allowed_entries(request: PageRequest) -> dict[str, Entry]:
-    """Return the entries that the user may open, by path."""
     schedule = request.site.sessions.schedule()
     shown = shown_session(request)
     if shown in schedule.private:
@@ -248,7 +234,6 @@ def _last_opened(request: PageRequest, schedule: Schedule, entry: Entry) -> int 
 
 
 def _may_open(request: PageRequest, entry: Entry, session: int | None) -> bool:
-    """Return whether the user may open an entry's page, in this session if it needs one."""
     route = urlsplit(entry.path).path
     if "{session}" not in route:
         return may_see(request.site, request.user, route)
@@ -286,7 +271,6 @@ def _count(request: PageRequest, entry: Entry) -> int:
 
 
 def _area_link(language: str, area: Area, entries: list[Link]) -> AreaLink:
-    """Return an area's link, which leads to its first entry."""
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,

@@ -45,13 +45,11 @@ class Paginator:
         }
 
     def url(self, number: int) -> str:
-        """Return the address of a page with the same filters, or "" if there is no such page."""
         if not 1 <= number <= self.pages:
             return ""
         return f"{self._path}?{urlencode({**self._query, 'page': number - 1 + self._first})}"
 
     def slice[T](self, rows: Sequence[T]) -> Sequence[T]:
-        """Return this page's part of all rows."""
         return rows[self.offset : self.end]
 
 

@@ -25,8 +25,6 @@ COMPRESSION_LEVEL = 1
 
 
 class ParsedUpload[Content](Struct, frozen=True):
-    """A file's name and its parsed content."""
-
     name: str
     read: Content
 
@@ -75,12 +73,10 @@ class ParsedUploads[Content]:
         raise UserError("office.upload_gone")
 
     def delete(self, request: PageRequest) -> None:
-        """Delete the upload named in the URL."""
         with write(request.site.auth.engine) as connection:
             connection.execute(delete(upload).where(upload.c.id == request.path.get("upload", "")))
 
     def _is_requested(self, request: PageRequest) -> ColumnElement[bool]:
-        """Return the condition for the URL's upload, if it is this session's and not expired."""
         condition = (upload.c.id == request.path.get("upload", "")) & (upload.c.kind == self._kind)
         return (
             condition
@@ -96,7 +92,6 @@ class ParsedUploads[Content]:
         return {"read": packed, "expires_at": request.now + self._retention}
 
     def _evict(self, connection: Connection, request: PageRequest) -> None:
-        """Delete expired uploads, this session's previous one, and the oldest beyond the limit."""
         same_kind = upload.c.kind == self._kind
         latest = select(upload.c.id).where(same_kind).order_by(upload.c.expires_at.desc())
         connection.execute(delete(upload).where(upload.c.expires_at < request.now))

@@ -77,13 +77,11 @@ class A4PdfWriter(FPDF):
         return full
 
     def broken(self, text: str, width: float) -> list[str]:
-        """Wrap text to a width and return its lines."""
         return cast(
             "list[str]", self.multi_cell(width, 1, text, align="L", dry_run=True, output="LINES")
         )
 
     def write_in(self, family: str, size: float, *, bold: bool = False) -> None:
-        """Select a font, loading it on first use."""
         self._family = family
         style = "B" if bold else ""
         if family + style not in self.fonts:
@@ -113,7 +111,6 @@ class A4PdfWriter(FPDF):
         return lines
 
     def cut(self, x1: float, y1: float, x2: float, y2: float) -> None:
-        """Draw a line to cut along."""
         self.set_line_width(0.15)
         self.set_draw_color(GREY)
         self.set_dash_pattern(dash=2, gap=2)
@@ -122,5 +119,4 @@ class A4PdfWriter(FPDF):
         self.set_draw_color(0)
 
     def done(self) -> bytes:
-        """Return the finished file."""
         return bytes(self.output())

@@ -46,7 +46,6 @@ class ChildCrashed(Exception):
 
 
 def python_command(module: str, *args: object) -> list[str]:
-    """Return the command that runs a module, without the working directory on its import path."""
     return [sys.executable, "-P", "-m", module, *map(str, args)]
 
 
@@ -178,7 +177,6 @@ class FunctionChild:
             self._stop(process, pipe)
 
     def _exchange(self, call: object, seconds: float) -> bytes:
-        """Send one call to the process, starting it if need be, and return its answer."""
         try:
             process, pipe = self._running or self._start()
             with time_limit(process, seconds), suppress(OSError, EOFError):
@@ -258,7 +256,6 @@ def apart[*Arguments, Result](
 
 
 def _call_and_encode(function: Callable[..., object], args: tuple[object, ...]) -> bytes:
-    """Call a function in the child, and encode its result or its `UserError` for `apart`."""
     try:
         return msgpack.encode(("", {}, function(*args)))
     except UserError as error:

@@ -2,9 +2,6 @@
 
 A redacted change keeps its digest, so the hash chain and any recorded head stay valid. The digest
 of what remains is stored in a logged row, and `verify` reports the redaction.
-
-A change is one logged transaction. A revision is what it did to one row, stored as two lines of
-JSON: the row before and after.
 """
 
 from collections.abc import Callable, Collection, Iterable
@@ -103,7 +100,6 @@ def ids_ever(connection: Connection, key: Column[Any], values: Collection[Any]) 
 
 
 def _overwrite(connection: Connection, table: Table, id: int, replacements: Values) -> None:
-    """Update a row without logging that, and index it again."""
     connection.execute(table.update().where(primary_key_of(table) == id).values(replacements))
     index(connection, table, id)
 
@@ -130,7 +126,6 @@ def _redact_revisions(
 
 
 def _last_values(revision: ChangedRow) -> Values:
-    """Return a row as a revision left it, or as it was before the revision deleted it."""
     line = revision.after or revision.before
     assert line is not None  # the log has every row on at least one side
     return _decode(line)
@@ -150,7 +145,6 @@ def _redact_line(line: str | None, replacements_for: Callable[[Values], Values])
 
 
 def _redacted_digest(connection: Connection, change_id: int) -> str:
-    """Compute a change's digest from its rows as the log now has them."""
     previous = connection.scalar(select(changes.c.digest).filter_by(id=change_id - 1)) or ""
     *header, _ = connection.execute(select(changes).filter_by(id=change_id)).one()
     rows = select(changed_rows).filter_by(change=change_id).order_by(changed_rows.c.position)

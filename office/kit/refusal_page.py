@@ -42,7 +42,6 @@ def _page_instead(request: PageRequest) -> str | None:
 
 
 def _was_notified_of(request: PageRequest) -> bool:
-    """Return whether the user has a notice that leads to the requested office page."""
     user = request.user
     if not user.path.startswith("/office/") or not may_see(request.site, user, NOTICE_CLOSED):
         return False

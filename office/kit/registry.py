@@ -1,9 +1,4 @@
-"""Loads the slices that `office/slices.py` names, and collects what they declare.
-
-A slice is a feature package of the office. A module is a group of slices that a council can switch
-off. A withdrawn slice is one that `SLICES` no longer lists. A subject is the key of a row, such as
-`petition:12`.
-"""
+"""Loads the slices that `office/slices.py` names, and collects what they declare."""
 
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
@@ -63,7 +58,6 @@ def _active_slices(modules_off: frozenset[str]) -> tuple[Slice, ...]:
 
 
 def import_slices() -> Iterator[Slice]:
-    """Import the slices one by one."""
     return (_load(package) for package in SLICES)
 
 
@@ -89,13 +83,11 @@ def implementations_of[T](hook: Hook[T], among: Iterable[Slice] | None = None) -
 
 
 def pages() -> list[Page]:
-    """Return the pages of all slices."""
     return [page for office_slice in slices() for page in office_slice.pages]
 
 
 @cache
 def manual_pages() -> dict[str, str]:
-    """Return the name of each route's manual page, by the route's path."""
     return {
         page.path: office_slice.manual for office_slice in slices() for page in office_slice.pages
     }
@@ -103,7 +95,6 @@ def manual_pages() -> dict[str, str]:
 
 @cache
 def macro_context() -> dict[str, object]:
-    """Return the values that the slices add to every template's context."""
     return {
         name: value for values in implementations_of(MACRO_VALUES) for name, value in values.items()
     }
@@ -175,5 +166,4 @@ def shared_slices() -> list[Slice]:
 
 @cache
 def shared_routes() -> frozenset[str]:
-    """Return the paths of the pages that serve both the council and the delegation."""
     return frozenset(page.path for entry in shared_slices() for page in entry.pages)

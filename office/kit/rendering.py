@@ -67,7 +67,6 @@ def render(
 
 
 def _status(request: PageRequest, context: dict[str, object]) -> int:
-    """Return the HTTP status that follows from a page's `refusal` or its form's errors."""
     refusal = context.get("refusal")
     if refusal:
         return error_status(refusal) if isinstance(refusal, UserError) else 400
@@ -77,7 +76,6 @@ def _status(request: PageRequest, context: dict[str, object]) -> int:
 
 
 def format_iso_date(text: date | str | None) -> str:
-    """Format a date, or an ISO date or datetime, as `dd/mm/yyyy`."""
     return f"{datetime.fromisoformat(str(text)):%d/%m/%Y}" if text else ""
 
 
@@ -106,7 +104,6 @@ def static_url(name: str) -> str:
 
 @cache
 def templates() -> Environment:
-    """Return the Jinja environment for the office, its slices and the sign-in pages."""
     slices = {name: FileSystemLoader(folder) for name, folder in folders("templates").items()}
     office_loader = PrefixLoader({"office": PackageLoader("office"), **slices})
     environment = create_environment(ChoiceLoader([office_loader, PackageLoader("hub.web")]))

@@ -28,7 +28,6 @@ def compare_births(first: str | None, second: str | None) -> Evidence:
 
 
 def format_birth(born: str | None) -> str:
-    """Write an ISO day as `31/12/1963`, and a year as it is."""
     return "/".join(reversed((born or "").split("-")))
 
 
@@ -47,6 +46,5 @@ def same_name(first: str, second: str) -> bool:
 
 
 def _bare(name: str) -> str:
-    """Return a name as it is compared, without punctuation or an honorific."""
     words = re.findall(r"\w+", unicodedata.normalize("NFC", name.casefold()))
     return comparable_name(_HONORIFIC.sub("", " ".join(words)))

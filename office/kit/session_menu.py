@@ -1,7 +1,4 @@
-"""Build the bar that holds a meeting's own pages, in the order before, during, after.
-
-A meeting is a session of the council or, if it is private, the meeting of a smaller body.
-"""
+"""Build the bar that holds a meeting's own pages, in the order before, during, after."""
 
 from msgspec import Struct
 
@@ -52,7 +49,6 @@ def build_session_menu(request: PageRequest, session: int = 0) -> SessionMenu | 
 
 
 def session_entries(request: PageRequest, number: int) -> dict[str, Entry]:
-    """Return the pages of one meeting that the user may open, by path."""
     entries = {
         entry.path.format(session=number): entry for entry in active_entries() if entry.period
     }

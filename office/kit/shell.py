@@ -21,8 +21,6 @@ from office.kit.session_menu import SessionMenu, build_session_menu
 
 
 class Shell(Struct, frozen=True, kw_only=True):
-    """The context of `office/shell.html`, in the user's language."""
-
     name: str
     position: str
     areas: list[AreaLink]
@@ -38,7 +36,6 @@ class Shell(Struct, frozen=True, kw_only=True):
 
 
 def build_shell(request: PageRequest, session: int = 0) -> Shell:
-    """Return the layout's context for a request."""
     user = request.user
     takes_part = user.roles_in(request.site.sessions.current())
     navigation = build_navigation(request)
@@ -59,7 +56,6 @@ def build_shell(request: PageRequest, session: int = 0) -> Shell:
 
 
 def _job_title(request: PageRequest) -> str:
-    """Return what stands below the user's name: a leader's title, a post, or else their roles."""
     meeting = request.site.council_session()
     person = meeting.people.get(request.session.person)
     # Leading the council is not a post, so a leader's title takes precedence over their posts.
@@ -73,7 +69,6 @@ def _job_title(request: PageRequest) -> str:
 
 
 def _manual_page(request: PageRequest) -> str:
-    """Return the name of the manual's page about this route, or that of its index."""
     rule = request.site.pages.rule_for(request.user.path)
     return manual_pages().get(rule.path if rule else "", INDEX)
 

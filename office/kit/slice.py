@@ -2,10 +2,6 @@
 
 A slice is a feature package of the office. Its `templates/`, `words/` and `migrations/` are found
 in its folder.
-
-A subject is the key of a row, such as `document:12`. A paper is an official document in a register.
-A change is a logged transaction. A catalogue key names a translated text. A package that is "above
-the kit" cannot be imported from here.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence

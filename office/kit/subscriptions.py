@@ -1,7 +1,4 @@
-"""Secret addresses from which a calendar app reads one person's events.
-
-An address is a URL, and its key is the secret in it.
-"""
+"""Secret addresses from which a calendar app reads one person's events."""
 
 from base64 import urlsafe_b64encode
 from collections.abc import Iterator
@@ -42,8 +39,6 @@ def subscription_table(name: str) -> Table:
 
 
 class Subscription(Record, frozen=True):
-    """A row of a `subscription_table`: one person's secret address."""
-
     person: str
     seed: str
     digest: str
@@ -111,7 +106,6 @@ class Subscriptions(Struct, frozen=True):
         )
 
     def _revoke(self, request: PageRequest, tx: Change, person: str) -> None:
-        """Delete a person's address, if they have one, and audit that."""
         if tx.connection.execute(self.table.delete().filter_by(person=person)).rowcount:
             self._audit(request, tx, AuditAction.LINK_ENDED, person)
 

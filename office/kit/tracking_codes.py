@@ -43,6 +43,5 @@ def id_in_code(key: Key, digits: str, reissued: int = 0) -> int:
 
 
 def _digits(key: Key, id: int, reissued: int) -> str:
-    """Return a row's secret digits, followed by its id."""
     digest = key.digest("look-up", (f"{id}/{reissued}" if reissued else str(id)).encode())
     return f"{int.from_bytes(digest, 'big') % 10**SECRET:0{SECRET}}{id:04}"

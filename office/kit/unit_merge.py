@@ -1,7 +1,6 @@
 """Helpers for `Slice.merged` hooks, which move rows from one unit to another.
 
-A unit is a body such as a department or commune. Rows name it by its id in `unit`, or only by its
-name in `body`.
+Rows name it by its id in `unit`, or only by its name in `body`.
 """
 
 from collections.abc import Callable, Mapping
@@ -28,7 +27,6 @@ def belongs_to_body(table: Table, body: Unit) -> ColumnElement[bool]:
 
 
 def select_rows(tx: Change, table: Table, *conditions: ColumnElement[bool]) -> list[Row[Any]]:
-    """Return a table's matching rows, ordered by id."""
     return list(tx.connection.execute(select(table).where(*conditions).order_by(table.c.id)))
 
 

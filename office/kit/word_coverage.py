@@ -19,7 +19,6 @@ class WordCoverage:
         self._is_read = [False] * len(self.text)
 
     def mark(self, start: int, end: int) -> None:
-        """Count a part as read."""
         self._is_read[start:end] = [True] * len(self._is_read[start:end])
 
     def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:

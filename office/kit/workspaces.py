@@ -1,8 +1,4 @@
-"""Which of the two workspaces a user may enter.
-
-One office serves both the council and the province's National Assembly delegation, and keeps their
-data apart. A workspace is the body for which a page works.
-"""
+"""Which of the two workspaces a user may enter."""
 
 from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
@@ -68,5 +64,4 @@ def menu_workspace(request: PageRequest, path: str) -> str:
 
 
 def each_workspace(request: PageRequest) -> list[str]:
-    """Return all workspaces that the user may enter."""
     return [COUNCIL_WORK, DELEGATION_WORK] if serves_delegation(request) else [COUNCIL_WORK]

@@ -1,8 +1,4 @@
-"""What an administrator can do to an account: duties, credentials, locks and closing.
-
-Duties, or `standing` roles, are the staff roles that an account has outside any session. A holding
-is a kind of work or access that must be handed over or ended when its holder leaves.
-"""
+"""What an administrator can do to an account: duties, credentials, locks and closing."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -34,7 +30,6 @@ from office.kit.shortcuts import or_404
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the action that the URL names on a person's account."""
     action = or_404(_ACTS.get(request.path["act"]))
     person = request.path["person"]
     handler = handover.with_review(lambda sent: action(sent, person))
@@ -45,7 +40,6 @@ def act(request: PageRequest) -> Response:
 
 
 def _set_standing(request: PageRequest, person: str) -> Response:
-    """Save an account's duties, and hand over the work of those that it loses."""
     held = accounts.find(request.site.auth, person).standing
     ticked = merged_ticks(request.form, "standing", selected_roles(request), held)
     roles = frozenset(role for role in STANDING if role in ticked)
@@ -73,7 +67,6 @@ def _new_card(request: PageRequest, person: str) -> Response:
 
 
 def _set_up(request: PageRequest, person: str) -> Response:
-    """Issue a link with which a person sets up their password."""
     token = links.issue(request.site.auth, person, Purpose.SET_UP, request.acting_user, request.now)
     return _issued(request, person, "doors.new_set_up", link=f"{request.origin}/set-up/{token}")
 
@@ -98,7 +91,6 @@ def _close(request: PageRequest, person: str) -> Response:
 
 
 def _open(request: PageRequest, person: str) -> Response:
-    """Reopen a closed account."""
     if accounts.find(request.site.auth, person).closed:  # an older version ended nothing on closing
         site, by = request.site, request.acting_user
         with suppress(SQLAlchemyError), change(site.office, by, request.now) as tx:
@@ -130,20 +122,17 @@ def _unlock(request: PageRequest, person: str) -> Response:
 
 
 def _unlink(request: PageRequest, person: str) -> Response:
-    """Remove an account's link to single sign-on."""
     identities.unlink(request.site.auth, person, request.acting_user, request.now)
     return request.redirect(f"/office/people/{person}")
 
 
 def _sign_out(request: PageRequest, person: str) -> Response:
-    """End all of a person's sign-ins, except the one that makes this request."""
     keep = request.session.id if person == request.session.person else ""
     sessions.revoke_person(request.site.auth, person, request.acting_user, request.now, keep=keep)
     return request.redirect(f"/office/people/{person}")
 
 
 def _end_session(request: PageRequest, person: str) -> Response:
-    """End the one sign-in of this person that the form names."""
     theirs = {session.id for session in sessions.of_person(request.site.auth, person, request.now)}
     wanted = request.form.get("session", "")
     if wanted not in theirs:

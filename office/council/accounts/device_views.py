@@ -1,8 +1,4 @@
-"""The page of devices: desk machines, hall displays and the delegates' tablets.
-
-A desk is a registered machine on which a sitting's leaders sign in with a PIN; the machine is their
-second factor. A mark is the short id that a device shows, by which staff identify it.
-"""
+"""The page of devices: desk machines, hall displays and the delegates' tablets."""
 
 from contextlib import suppress
 
@@ -71,14 +67,12 @@ def make_desk(request: PageRequest) -> Response:
 
 
 def end_desk(request: PageRequest) -> Response:
-    """Make a desk an ordinary machine again."""
     device = request.form.get("device", "")
     desks.set_desk(request.site.auth, device, request.acting_user, request.now, desk=False)
     return request.redirect(DEVICES)
 
 
 def pair_display(request: PageRequest) -> Response:
-    """Pair the hall display that shows the typed digits, and give it a name and a room."""
     name = within(" ".join(request.form.get("name", "").split()), NAME_LENGTH)
     digits = request.form.get("digits", "")
     room = request.form.get("room") or HALL
@@ -102,13 +96,11 @@ def sign_out_display(request: PageRequest) -> Response:
 
 
 def _rooms(request: PageRequest) -> dict[str, str]:
-    """Return the names of the current session's rooms by id, the hall first."""
     rooms = request.site.council_session().rooms | request.site.at_hand().rooms
     return {room.id: room.name for room in rooms.values() if not room.aside}
 
 
 def unlock(request: PageRequest) -> Response:
-    """Unlock a device, so that somebody can try to sign in on it again."""
     devices.unlock(
         request.site.auth, request.form.get("device", ""), request.acting_user, request.now
     )
@@ -116,7 +108,6 @@ def unlock(request: PageRequest) -> Response:
 
 
 def bind(request: PageRequest) -> Response:
-    """Bind a tablet to the person on whose seat it stands, or unbind it."""
     raw_value = request.form.get("person", "").strip()
     try:
         person = _find_person(request, raw_value) if raw_value else None

@@ -1,8 +1,4 @@
-"""The page of the work and access that a person holds. Clerks see only unattended work.
-
-Work is unattended if its holder can no longer act on it. A departure describes a person and what
-they lose; here it is also built for somebody who is not leaving.
-"""
+"""The page of the work and access that a person holds. Clerks see only unattended work."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection
@@ -18,7 +14,6 @@ from office.kit.roles import ADMINISTRATOR
 
 
 def page(request: PageRequest) -> Response:
-    """Show what somebody holds, whether or not they have left."""
     everything = request.user.may(ADMINISTRATOR)
     departure = _departure(request.db, request)
     listings = handover.list_holdings(request.db, departure, everything=everything)
@@ -26,7 +21,6 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Hand over or end a person's work and access, as the form chooses."""
     everything = request.user.may(ADMINISTRATOR)
 
     def work(tx: Change) -> bool:

@@ -1,9 +1,4 @@
-"""Finds and ends the duties, sign-ins, sign-in links and tablets of a person who leaves.
-
-A holding is a kind of work or access that must be handed over or ended when its holder leaves. Each
-has a function that yields what the person holds, and most have one that ends an item. Duties are
-the staff roles of an account.
-"""
+"""Finds and ends the duties, sign-ins, sign-in links and tablets of a person who leaves."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -65,7 +60,6 @@ def _session_roles(_: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _sign_ins(_: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the person's active sign-ins, except the one that makes this request."""
     request = departure.request
     t = partial(text, request.user.language)
     for session in sessions.of_person(request.site.auth, departure.person, request.now):
@@ -81,7 +75,6 @@ def _sign_out(tx: Change, departure: Departure, session: str) -> None:
 
 
 def _links(_: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield one item for all the person's valid sign-in links, if they have any."""
     request = departure.request
     if count := links.count_valid(request.site.auth, departure.person, request.now):
         title = text(request.user.language, "accounts.held_link_count", count=count)
@@ -93,7 +86,6 @@ def _revoke_links(tx: Change, departure: Departure, _: str) -> None:
 
 
 def _tablets(_: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the tablets that are bound to the person."""
     request = departure.request
     for device in devices.tablets_of(request.site.auth, departure.person):
         title = text(request.user.language, "doors.device_mark", mark=devices.short_id(device))

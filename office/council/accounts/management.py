@@ -1,8 +1,4 @@
-"""Creates and closes accounts, and loads the values for the template macros that show them.
-
-`STANDING` are the staff roles that an account can have outside any session. What an account "holds"
-is its open work and its means of access.
-"""
+"""Creates and closes accounts, and loads the values for the template macros that show them."""
 
 import logging
 import re
@@ -30,7 +26,6 @@ STANDING = (Role.ADMINISTRATOR, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN)
 
 
 def new_account_context(request: PageRequest) -> dict[str, object]:
-    """Return what the macro `new_account` shows."""
     return {
         "standing": STANDING,
         "ticked": selected_roles(request),
@@ -65,7 +60,6 @@ def account_context(request: PageRequest, person: str) -> dict[str, object]:
 
 
 def role_names(request: PageRequest, roles: Iterable[Role]) -> str:
-    """Return the names of some roles in the user's language, for one line."""
     return ", ".join(translate_name(request.user.language, "role", role) for role in sorted(roles))
 
 

@@ -32,7 +32,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _ended_roles(request: PageRequest) -> Iterator[Todo]:
-    """Yield a line for each person whose role in an older release's list has no duty behind it."""
     t = partial(text, request.user.language)
     doubtful = request.site.sessions.schedule().doubtful_roles()
     for account in accounts.list_accounts(request.site.auth) if doubtful else ():
@@ -46,7 +45,6 @@ def _ended_roles(request: PageRequest) -> Iterator[Todo]:
 
 
 def _unattended_work(request: PageRequest) -> Iterator[Todo]:
-    """Yield a line for each person who holds open work and cannot attend to it."""
     t = partial(text, request.user.language)
     for person in sorted(request.db.scalars(_holders(request.today))):
         departure = departure_of(request.db, request, person)
@@ -66,7 +64,6 @@ def _unattended_work(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _holders(day: date) -> CompoundSelect[str]:
-    """Select everybody who holds open work that they cannot attend to on a day."""
     return union(*(holding.unattended(day) for holding in holdings() if holding.unattended))
 
 

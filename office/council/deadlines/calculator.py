@@ -1,10 +1,4 @@
-"""Calculates every deadline, and describes how it was counted.
-
-A limit is a legal time limit, known by a code. A rule is one dated version of it: so many days, on
-such a legal basis. "The upgrade" is the release that changed the default rules and holidays;
-deadlines that were already running keep their dates. A swapped day is a weekday that the government
-makes a day off, or the weekend day that is worked in its place.
-"""
+"""Calculates every deadline, and describes how it was counted."""
 
 from collections.abc import Callable
 from copy import copy
@@ -65,7 +59,6 @@ class Deadlines:
         return self.before_upgrade() if day < self.upgraded_on else self
 
     def works(self, day: date) -> bool:
-        """Return whether a day is a working day."""
         if day in self._days:
             return self._days[day]
         return self._calendar(day.year).is_working_day(day)
@@ -75,16 +68,13 @@ class Deadlines:
         return day in self._days
 
     def due(self, code: str, start: date) -> Due:
-        """Return the deadline of the limit `code` when it starts on a day."""
         return self.by(rule_on(self.rules, code, start), start)
 
     def before(self, code: str, event: date) -> Due:
-        """Return the last day for giving the advance notice of an event that `code` requires."""
         rule = rule_on(self.rules, code, event)
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 
     def by(self, rule: Rule, start: date) -> Due:
-        """Return the deadline of a given rule that starts on a day."""
         works = self.as_on(start).works
         return Due(last_day(start, rule.days, working=rule.working, works=works), rule)
 

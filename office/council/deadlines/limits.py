@@ -1,8 +1,4 @@
-"""The page of the limits and days off. A rule is never changed: a later one follows it.
-
-A limit is a legal time limit, such as that for answering a petition. A rule is one dated version of
-it, either a default or entered by the council.
-"""
+"""The page of the limits and days off. A rule is never changed: a later one follows it."""
 
 from datetime import date
 from typing import NamedTuple
@@ -52,7 +48,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
-    """Return a limit's rules: the one in force, then the others from the latest."""
     versions = [entry for entry in deadlines.rules if entry.code == code]
     in_force = deadlines.due(code, today).rule
     lines = []
@@ -66,7 +61,6 @@ def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
 
 
 def add(request: PageRequest) -> Response:
-    """Show the form for a new rule, prefilled from the limit that `?code=` names, or save it."""
     code, today = request.query.get("code", ""), localtime(request.now).date()
     defaults: dict[str, object] = {"first_day": today}
     if code in limits_in_use():
@@ -77,7 +71,6 @@ def add(request: PageRequest) -> Response:
 
 
 def _add(tx: Change, form: Form) -> str:
-    """Store the form's rule, and return the URL to go back to."""
     values = dict(form.data)
     tx.insert(rules, working=values.pop("unit") == "working", **values)
     return f"{LIMITS_PATH}?"

@@ -2,7 +2,7 @@
 
 A step is a number of days after a deadline, or before it if negative.
 
-A body is an authority that owes some work. `works` says whether a day is a working day.
+`works` says whether a day is a working day.
 """
 
 import re
@@ -36,7 +36,6 @@ def days_in(raw_value: str) -> list[int] | None:
 
 
 def steps_of(chosen: Mapping[Any, Any]) -> list[int]:
-    """Return the steps of the days typed as `before` and `after`, in their order."""
     before, after = (days_in(chosen[name]) or [] for name in ("before", "after"))
     return sorted({*(-day for day in before), *after})
 

@@ -2,8 +2,8 @@
 
 The live room replays its journal without the office's database, so it keeps a list of its own.
 
-The live room is the part of the hub that runs a sitting. By default it counts by the national
-calendar, and so lacks the days that the council has entered in the office.
+By default it counts by the national calendar, and so lacks the days that the council has entered in
+the office.
 """
 
 import logging

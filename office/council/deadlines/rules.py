@@ -1,7 +1,6 @@
 """Finds the rule that applied on a day, and counts its days. The start is day 0.
 
-A rule is one dated version of a legal time limit, which is known by its code. `works` says whether
-a day is a working day.
+`works` says whether a day is a working day.
 """
 
 from collections.abc import Callable, Iterable
@@ -26,8 +25,6 @@ class Rule(Struct, frozen=True):
 
 
 class Due(Struct, frozen=True):
-    """The last day of a limit, and the rule that gave it."""
-
     day: date
     rule: Rule
 
@@ -84,7 +81,6 @@ def _working_from(day: date, works: Works) -> date:
 
 
 def stretch(first: date, last: date) -> list[date]:
-    """Return the days from `first` to `last`, both included."""
     return [first + at * DAY for at in range((last - first).days + 1)]
 
 

@@ -1,7 +1,4 @@
-"""A year's calendar: the nation's days, and those that the council has entered.
-
-A swapped day is a Saturday or Sunday that the government makes a working day.
-"""
+"""A year's calendar: the nation's days, and those that the council has entered."""
 
 from calendar import Calendar
 from collections.abc import Iterator
@@ -68,7 +65,6 @@ def _year(raw_value: str, today: date) -> int:
 
 
 def _national(language: str, year: int) -> Iterator[tuple[date, SpecialDay]]:
-    """Yield a year's public holidays and its swapped working days."""
     holidays = national(year, language)
     for day in stretch(date(year, 1, 1), date(year, 12, 31)):
         if day in holidays:
@@ -90,7 +86,6 @@ def _custom_days(
 
 
 def add(request: PageRequest) -> Response:
-    """Show the form that makes some days working days or days off, or save it."""
     return edit(request, DaysForm, {}, _add, "days")
 
 
@@ -104,8 +99,6 @@ def _add(tx: Change, form: Form) -> str:
 
 
 def drop(request: PageRequest) -> Response:
-    """Delete one of the council's own days."""
-
     def delete(tx: Change) -> bool:
         tx.delete(days, parse_id(request.form.get("day", "")))
         return True

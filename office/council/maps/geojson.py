@@ -1,7 +1,6 @@
 """Reads the outlines of communes from GeoJSON, and names what it has to leave out.
 
-A ring is a closed line of positions; a commune's outline is one or more rings. A fault is a feature
-that is left out, with the reason.
+A ring is a closed line of positions; a commune's outline is one or more rings.
 """
 
 import json
@@ -121,7 +120,6 @@ def _has_area(ring: list[Position]) -> bool:
 
 
 def _require_islands_named(rings: Rings, name: str) -> None:
-    """Refuse an outline that reaches an archipelago without bearing its name."""
     for reached in {archipelago_at(*entry) for ring in rings for entry in ring}:
         if reached and not reached.is_named([name]):
             raise UserError("maps.islands_unnamed", islands=reached.name)

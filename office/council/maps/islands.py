@@ -56,7 +56,6 @@ def inset() -> Markup:
 
 
 def _drawn(archipelago: Archipelago, top: int) -> str:
-    """Return the SVG of an archipelago's islands and name, starting `top` pixels down the inset."""
     box = archipelago.box
     scale = 66 / (box.north - box.south)
     left = (INSET_WIDTH - (box.east - box.west) * scale) / 2

@@ -42,5 +42,4 @@ def source_of(connection: Connection, kind: str) -> MapSource | None:
 
 
 def has_map(connection: Connection) -> bool:
-    """Return whether there is a vector map for `showMap`."""
     return source_of(connection, TILES) is not None

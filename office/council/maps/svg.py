@@ -26,7 +26,6 @@ class Frame:
         self._scale = min(across, (HEIGHT - 2 * MARGIN) / (box.north - box.south))
 
     def place(self, lon: float, lat: float) -> tuple[int, int]:
-        """Return the pixel at which a position is drawn."""
         x = WIDTH / 2 + (lon - self._lon) * self._narrowed * self._scale
         return round(x), round(HEIGHT / 2 - (lat - self._lat) * self._scale)
 

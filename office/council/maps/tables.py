@@ -48,8 +48,6 @@ sources = Table(
 
 
 class MapSource(Record, frozen=True):
-    """The uploaded file of the vector map or of the outlines."""
-
     stored_in = sources
 
     id: int

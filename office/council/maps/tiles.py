@@ -48,7 +48,6 @@ def tile_at(zoom: int, lon: float, lat: float) -> tuple[float, float]:
 
 
 def tiles_over(zoom: int, box: Box) -> Iterator[tuple[int, int]]:
-    """Return the columns and rows of the tiles that cover a box."""
     (left, top), (right, bottom) = (
         map(int, tile_at(zoom, *entry)) for entry in ((box.west, box.north), (box.east, box.south))
     )
@@ -56,7 +55,6 @@ def tiles_over(zoom: int, box: Box) -> Iterator[tuple[int, int]]:
 
 
 def _facts(reader: Any, size: int) -> dict[str, Any]:
-    """Check an opened archive of `size` bytes, and return the values that `facts_of` describes."""
     header = reader.header()
     _require_usable(header, size)
     corners = ("min_lon", "min_lat", "max_lon", "max_lat")
@@ -91,7 +89,6 @@ def _require_usable(header: dict[str, Any], size: int) -> None:
 
 
 def _require_islands_named(reader: Reader, box: Box) -> None:
-    """Refuse a map whose bounds reach an archipelago that it does not name."""
     for archipelago in ARCHIPELAGOS:
         if box.meets(archipelago.box) and not archipelago.is_named(_texts(reader, archipelago.box)):
             raise UserError("maps.islands_unnamed", islands=archipelago.name)

@@ -1,7 +1,4 @@
-"""Takes in an uploaded map or file of outlines, which replaces the one before.
-
-The map is a PMTiles archive of streets. The outlines are the borders of the communes, as GeoJSON.
-"""
+"""Takes in an uploaded map or file of outlines, which replaces the one before."""
 
 from itertools import chain
 from typing import IO, Any

@@ -1,7 +1,4 @@
-"""The form of a commune, which also reads the rows of a file.
-
-A successor is the commune into which a former one was merged or renamed.
-"""
+"""The form of a commune, which also reads the rows of a file."""
 
 from office.council.places.rules import Commune, Gazetteer, split_kind
 from office.council.places.tables import KINDS

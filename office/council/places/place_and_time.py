@@ -78,7 +78,6 @@ class PlaceForm(Form):
             raise Invalid(field, "places.place_unknown", likely)
 
     def _likely(self, raw_value: str, day: date) -> str:
-        """Return the title of the commune that a misspelt place most likely means, or ""."""
         alive = [commune for commune in self.places.by_id.values() if commune.exists(day)]
         known = {
             normalize_text(name): commune.title
@@ -94,7 +93,6 @@ class PlaceForm(Form):
         )
 
     def place_columns(self) -> dict[str, Any]:
-        """Return the columns `commune` and `place` for the validated place."""
         if self.commune:
             return {"commune": self.commune.id, "place": self.commune.title}
         return {"commune": None, "place": self.fields["place"].data}

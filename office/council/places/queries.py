@@ -12,7 +12,6 @@ _ONE = _ALL.where(communes.c.id == bindparam("which"))
 
 
 def gazetteer(connection: Connection) -> Gazetteer:
-    """Load all communes, past and present, for looking them up by name."""
     return Gazetteer(Commune(**row._asdict()) for row in connection.execute(_ALL))
 
 
@@ -29,6 +28,5 @@ def commune_on(connection: Connection, id: int | None, day: date) -> Commune | N
 
 
 def commune_names(connection: Connection) -> dict[int, str]:
-    """Return the present communes in Vietnamese order."""
     present = select(communes).filter_by(last_day=None).order_by(communes.c.name_order)
     return {row.id: f"{KINDS[row.kind]} {row.name}" for row in connection.execute(present)}

@@ -1,7 +1,4 @@
-"""The register of communes, which ties each former one to its successor by name.
-
-A successor is the commune into which a former one was merged or renamed.
-"""
+"""The register of communes, which ties each former one to its successor by name."""
 
 from collections.abc import Mapping
 from typing import Any, cast
@@ -22,13 +19,11 @@ from office.kit.tabular.words import normalize_text
 
 class Communes(Register):
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
-        """Return the form of a row, with the known communes against which it checks a successor."""
         form = cast("CommuneForm", super().filled(connection, request, row))
         form.known, form.own_id = gazetteer(connection), row["id"] if row else 0
         return form
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
-        """Add a commune, link it with its successor and predecessors, and return its id."""
         return _link_successors(tx, super().add(tx, actor, values), values["name"])
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:

@@ -1,8 +1,4 @@
-"""Finds the commune that a written name meant on a day.
-
-Communes are merged and renamed over time; a former one has a successor, or heir. A commune's kind
-is the word before its name, such as `xã` or `phường`.
-"""
+"""Finds the commune that a written name meant on a day."""
 
 import re
 import unicodedata
@@ -26,7 +22,6 @@ def toned(name: str) -> str:
 
 
 def split_kind(raw_value: str) -> tuple[str, str]:
-    """Return the kind that a name begins with, if any, and the rest."""
     for kind, word in KINDS.items():
         start, rest = raw_value[: len(word)], raw_value[len(word) :]
         if normalize_text(start) == normalize_text(word) and rest.startswith(" "):
@@ -53,8 +48,6 @@ class Commune(Struct, frozen=True, kw_only=True):
 
 
 class Gazetteer:
-    """All communes, past and present."""
-
     def __init__(self, communes: Iterable[Commune]) -> None:
         self.by_id = {entry.id: entry for entry in communes}
         self._by_name: dict[str, list[Commune]] = defaultdict(list)

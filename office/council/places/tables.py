@@ -30,8 +30,6 @@ communes = Table(
 
 
 class StoredCommune(Record, frozen=True):
-    """A commune, ward or special zone."""
-
     stored_in = communes
 
     id: int

@@ -1,9 +1,4 @@
-"""Keep the delegates' accounts in step with the roster.
-
-The roster is the dated list of the council's delegates. A mandate is one person's time in office as
-a delegate within one term. `JOBS` are the roles of staff, and an account's `standing` roles are
-those that it has outside any session.
-"""
+"""Keep the delegates' accounts in step with the roster."""
 
 from collections.abc import Callable, Collection
 

@@ -1,9 +1,4 @@
-"""The bodies that a council of each level usually has, and who probably heads them.
-
-A body is an organ such as a committee, the Office or the People's Committee. A title is the free
-text, shown beside a name, that lists a person's posts. A head is proposed when a delegate's title
-names a post that nobody has been given.
-"""
+"""The bodies that a council of each level usually has, and who probably heads them."""
 
 import re
 from datetime import date
@@ -45,8 +40,6 @@ class UsualBody(NamedTuple):
 
 
 class ProposedHead(NamedTuple):
-    """A delegate whose title says that they head a body."""
-
     unit: int
     body: str
     person: str
@@ -75,8 +68,6 @@ def usual_bodies(profile: Profile) -> list[UsualBody]:
 
 
 def missing_bodies(connection: Connection, profile: Profile, day: date) -> list[UsualBody]:
-    """Return the usual bodies that the council does not have on a day."""
-
     def key(kind: str, name: str) -> str:
         return committee_key(name) if kind == "committee" else kind
 
@@ -140,7 +131,6 @@ def disputed_heads(connection: Connection, day: date) -> list[ProposedHead]:
 
 
 def is_head_title(title: str, kind: str) -> bool:
-    """Return whether the title of a post in one of these bodies is its head's, not a deputy's."""
     words = normalize_text(title).removeprefix("quyen ")
     return words.startswith(normalize_text(_HEADS[kind][0]))
 

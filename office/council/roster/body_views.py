@@ -1,9 +1,4 @@
-"""The list of bodies with their heads, and the bodies and heads that are proposed.
-
-A body is an organ such as a committee or the Office. Proposed bodies are the usual ones that this
-council lacks. A proposed head is a delegate whose free-text title says that they lead a body, while
-the recorded posts do not.
-"""
+"""The list of bodies with their heads, and the bodies and heads that are proposed."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -74,8 +69,6 @@ def index(request: PageRequest) -> Response:
 
 
 def add_bodies(request: PageRequest) -> Response:
-    """Add those of the missing usual bodies that the user has ticked."""
-
     def work(tx: Change) -> bool:
         for body in missing_bodies(tx.connection, current_profile(), request.today):
             if body.name in request.form_lists.get("body", []):
@@ -87,8 +80,6 @@ def add_bodies(request: PageRequest) -> Response:
 
 
 def appoint_heads(request: PageRequest) -> Response:
-    """Appoint those of the proposed heads that the user has ticked."""
-
     def work(tx: Change) -> bool:
         for head in _heads(tx.connection, request.today):
             if f"{head.unit}:{head.person}" in request.form_lists.get("head", []):
@@ -100,7 +91,6 @@ def appoint_heads(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each body whose posts disagree with a delegate's title about its head."""
     if not request.user.may(KEEPERS):
         return
     disputed = disputed_heads(request.db, request.today)
@@ -119,7 +109,6 @@ def _heads(connection: Connection, day: date) -> list[ProposedHead]:
 
 
 def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
-    """Give somebody the post from a day on, and end it for those whom they replace."""
     lasting = post.c.last_day.is_(None) | (post.c.last_day >= day)
     query = select(post).filter_by(unit=head.unit, rank="head").where(lasting)
     head_posts = fetch_all(tx.connection, HeldPost, query)

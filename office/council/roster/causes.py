@@ -40,7 +40,6 @@ def suspension_causes(connection: Connection, day: date) -> Causes:
 
 
 def list_causes(site: Site, meeting: Meeting) -> Causes:
-    """Return the causes of the roles on an unopened meeting's list."""
     with site.office.connect() as connection:
         own = _in_body if meeting.host else _in_council
         found = [*own(connection, meeting)]
@@ -51,7 +50,6 @@ def list_causes(site: Site, meeting: Meeting) -> Causes:
 
 
 def _in_council(connection: Connection, meeting: Meeting) -> Iterator[_Found]:
-    """Yield the changes that make a session's leaders, secretaries and respondents."""
     standing = set(connection.scalars(select(unit.c.id).filter_by(kind="standing")))
     for row, cause in _changes(connection, post.name, _HOLDING):
         yield row["person"], LEADERS if row["unit"] in standing else {Role.INVITEE}, cause
@@ -67,7 +65,6 @@ def _in_council(connection: Connection, meeting: Meeting) -> Iterator[_Found]:
 
 
 def _in_body(connection: Connection, meeting: Meeting) -> Iterator[_Found]:
-    """Yield the changes to the posts, teams and rules of the bodies that hold a meeting."""
     bodies = meeting.host.bodies if meeting.host else ()
     keys = {body.key for body in bodies}
     units = {body.unit for body in bodies if body.kind is not BodyKind.TEAM}
@@ -83,7 +80,6 @@ def _in_body(connection: Connection, meeting: Meeting) -> Iterator[_Found]:
 
 
 def _of_staff(site: Site) -> Iterator[_Found]:
-    """Yield the changes to accounts and to the council's lists that make the Office's clerks."""
     private = site.sessions.schedule().private
     names_clerk = audit.c.detail.contains(Role.CLERK) | (audit.c.act != AuditAction.ROLES_CHANGED)
     query = select(audit).where(audit.c.act.in_(_ACCOUNT_ACTS), names_clerk)

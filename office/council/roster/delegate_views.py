@@ -1,9 +1,4 @@
-"""The forms for one delegate: joining, changes from a day on, posts, and leaving.
-
-A mandate is one person's time in office as a delegate within one term. A post is a position that
-somebody holds in a body, such as a committee. A group is the delegates who were elected in the same
-area.
-"""
+"""The forms for one delegate: joining, changes from a day on, posts, and leaving."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
@@ -42,7 +37,6 @@ NEW_PERSON = "+"
 
 
 def to_person(request: PageRequest) -> Response:
-    """Redirect from a mandate's URL to the page of its person."""
     return to_mandate(request, parse_id(request.path["id"]), request.query.get("done", ""))
 
 
@@ -114,7 +108,6 @@ def _offer_namesakes(
 
 
 def edit(request: PageRequest) -> Response:
-    """Show the form of a delegate's details, or apply its changes from the chosen day on."""
     mandate = get_mandate(request.db, request)
     shown = _as_shown(request, mandate)
     groups = queries.bodies_on(request.db, request.today, "group")
@@ -220,7 +213,6 @@ def move(request: PageRequest) -> Response:
 
 
 def end_post(request: PageRequest) -> Response:
-    """Show the form that ends one of a delegate's posts, or end it from the chosen day."""
     form = EndForm(request.user.language, request.form or None)
     mandate = get_mandate(request.db, request)
     posts = {held.id: held for held in queries.posts_during(request.db, mandate)}
@@ -261,8 +253,6 @@ def leave(request: PageRequest) -> Response:
 
 
 def resume(request: PageRequest) -> Response:
-    """Take back a delegate's departure."""
-
     def work(tx: Change) -> int:
         mandate = get_mandate(tx.connection, request)
         term = or_404(queries.term_on(tx.connection, mandate.first_day))
@@ -289,7 +279,6 @@ def submit(
 
 
 def limit_days(form: DatedForm, request: PageRequest, period: Mandate | HeldPost) -> None:
-    """Limit a form's day to a mandate or post, and propose the day nearest to today."""
     form.first = period.first_day
     form.last = period.last_day
     if not request.form:
@@ -302,6 +291,5 @@ def get_mandate(connection: Connection, request: PageRequest) -> Mandate:
 
 
 def _as_shown(request: PageRequest, mandate: Mandate) -> Delegate:
-    """Return the delegate as of the day of the mandate that is nearest to today."""
     day = rules.clamp(request.today, mandate.first_day, mandate.last_day)
     return queries.delegates_on(request.db, day)[mandate.person]

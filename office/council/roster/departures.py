@@ -61,7 +61,6 @@ class DepartureCache:
 
 
 def read_departures(connection: Connection, now: int) -> Departures:
-    """Return who has left a mandate or a post by now."""
     today = localtime(now).date()
     term_ends = sorted(filter(None, connection.scalars(select(terms.c.last_day))))
     delegates = former_delegates(connection, today)
@@ -182,5 +181,4 @@ def _recorded_at(table: Table) -> ColumnElement[Any]:
 
 
 def _start_of(day: date, now: int) -> int:
-    """Return the time at which a day begins in the hall."""
     return int(datetime.combine(day, time(), localtime(now).tzinfo).timestamp()) * SECOND

@@ -1,8 +1,4 @@
-"""The forms of a term, a delegate, a post, a departure and a suspension.
-
-`OfferedField` is a choice whose options the view fills in. A suspension's `paper` is the decision
-that orders it, and `back_paper` the one that reinstates the delegate.
-"""
+"""The forms of a term, a delegate, a post, a departure and a suspension."""
 
 import re
 from datetime import date

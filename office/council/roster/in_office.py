@@ -1,8 +1,4 @@
-"""Corrects a copied list of people, such as a session's, by the roster and posts of a day.
-
-The roster is the dated list of the council's delegates. A mandate is one person's time in office as
-a delegate within one term. `WITHHELD` are the roles that a suspended delegate loses.
-"""
+"""Corrects a copied list of people, such as a session's, by the roster and posts of a day."""
 
 import logging
 from collections.abc import Collection
@@ -49,7 +45,6 @@ class Mandates:
 
 
 def has_mandate(connection: Connection, person: str, day: date) -> bool:
-    """Return whether somebody is a delegate on a day, and not suspended."""
     query = select(mandates.c.id).filter_by(person=person).where(covers(mandates, day))
     acting = mandates.c.person.not_in(suspended_on(day))
     return connection.scalar(query.where(acting).limit(1)) is not None
@@ -114,7 +109,6 @@ def roles_by_roster(office: Engine, schedule: Schedule, person: str, now: int) -
 
 
 def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -> frozenset[Role]:
-    """Return a person's roles in the council's session, corrected by the roster of a day."""
     roles = schedule.council_roles(person)
     if has_mandate(connection, person, day):
         return roles | {Role.DELEGATE}

@@ -1,9 +1,4 @@
-"""Finds the posts in the People's Committee and its departments that a wording names.
-
-A wording is a post as somebody wrote it, such as `Chủ tịch UBND xã Tân Phú`; its place is the
-ending `xã Tân Phú`. An officer is the record of one person's time in such a post. A clause is the
-part of a person's free-text title that names one post.
-"""
+"""Finds the posts in the People's Committee and its departments that a wording names."""
 
 import re
 from collections.abc import Iterable
@@ -24,7 +19,6 @@ def is_same_post(wording: str, other: str) -> bool:
 
 
 def officers_named(wording: str, officers: Iterable[Officer]) -> list[Officer]:
-    """Return the present and former holders of a post."""
     return [officer for officer in officers if is_same_post(wording, officer.wording)]
 
 
@@ -42,7 +36,6 @@ def is_outdated(clause: str, person: str, officers: Iterable[Officer]) -> bool:
 
 
 def has_one_holder(officer: Officer) -> bool:
-    """Return whether a post is that of a body's head, and not of a deputy or member."""
     return officer.rank == "head" and not re.match("pho|uy vien", _split(officer.wording)[0])
 
 
@@ -60,7 +53,6 @@ def has_lost(person: str, holders: Iterable[Officer]) -> bool:
 
 @lru_cache(maxsize=4096)
 def _split(wording: str) -> tuple[str, str]:
-    """Split a wording into its post and its place, both normalised."""
     words = " ".join(_SHORT_FORMS.get(word, word) for word in abbreviated(wording).split())
     post, *place = _PLACE.split(_QUALIFIERS.sub("", words), maxsplit=1)
     return post, "".join(f"{part} " for part in place)

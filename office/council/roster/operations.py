@@ -1,9 +1,4 @@
-"""Write terms and mandates. A change applies from a day, and leaves the days before it alone.
-
-A mandate is one person's time in office as a delegate within one term. Its details are dated facts,
-such as the delegate's free-text title. A post is a position in a unit, such as a committee or a
-group of delegates.
-"""
+"""Write terms and mandates. A change applies from a day, and leaves the days before it alone."""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -55,7 +50,6 @@ def delete_empty_terms(tx: Change) -> list[Term]:
 
 
 def move_term(tx: Change, term: Term, first_day: date) -> None:
-    """Move a term's first day, with all that begins on it or ends the day before."""
     previous = queries.term_on(tx.connection, term.first_day - ONE_DAY)
     ending = dated_rows(tx, previous) if previous else []
     _move_boundary(tx, dated_rows(tx, term), "first_day", term.first_day, first_day)
@@ -78,7 +72,6 @@ def _move_boundary(
 
 
 def dated_rows(tx: Change, term: Term) -> list[tuple[Table, _Dated]]:
-    """Return a term as it is stored, with its mandates, posts, suspensions and details."""
     connection = tx.connection
     stored = Term(*connection.execute(select(terms).filter_by(id=term.id)).one())
     rows: list[tuple[Table, _Dated]] = [(terms, stored)]
@@ -187,7 +180,6 @@ def save_suspension(tx: Change, mandate: Mandate, new: queries.Suspension) -> No
 
 
 def end_post(tx: Change, held: HeldPost, day: date) -> None:
-    """End a post on the eve of `day`, or delete it if it would have no day left."""
     if day <= held.first_day:
         appointments.remove(tx, appointments.POST, held.id)
     elif day <= (held.last_day or date.max):
@@ -220,7 +212,6 @@ def _mandate_on(tx: Change, person: str, day: date) -> Mandate:
 
 
 def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> None:
-    """Give one of a mandate's details a value from a day on."""
     key = {"mandate": mandate, "field": field, "first_day": day}
     tx.update_or_insert(details, key, value=value)
 

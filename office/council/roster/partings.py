@@ -1,7 +1,4 @@
-"""Loads the records of two people who were mistaken for one and have been parted.
-
-To part them is to give the later of the two an id of their own.
-"""
+"""Loads the records of two people who were mistaken for one and have been parted."""
 
 from datetime import date
 from typing import NamedTuple
@@ -25,7 +22,6 @@ class Parting(NamedTuple):
 
 
 def list_partings(connection: Connection, *people: str) -> list[Parting]:
-    """Return the partings of some people, or else of everybody, the oldest first."""
     query = select(partings).order_by(partings.c.id)
     if people:
         query = query.where(partings.c.earlier.in_(people) | partings.c.later.in_(people))

@@ -1,9 +1,4 @@
-"""One person's page: mandate, posts, contact details, card and account.
-
-A mandate is one person's time in office as a delegate within one term. The card is the one with
-which a delegate signs in. A protected person is a member of staff or an official whose address only
-they or an administrator may change.
-"""
+"""One person's page: mandate, posts, contact details, card and account."""
 
 import logging
 from typing import Any
@@ -85,7 +80,6 @@ def detail(
 
 
 def move_form(request: PageRequest, mandate: Mandate, data: dict[str, str]) -> MoveForm:
-    """Return the form with the committees that a delegate can leave and join on its day."""
     form = MoveForm(request.user.language, data or None)
     form.first, form.last = mandate.first_day, mandate.last_day
     day = rules.clamp(form.day.data or request.today, form.first, form.last)

@@ -68,7 +68,6 @@ def take_back(tx: Change, revision: Revision) -> None:
 
 
 def _has_parents(connection: Connection, table: Table, row: Values) -> bool:
-    """Say whether the rows that a deleted one referred to still exist."""
     return all(
         connection.scalar(select(key.column).where(key.column == row[key.parent.name]))
         for key in table.foreign_keys

@@ -1,8 +1,4 @@
-"""The roster on one day, and how two lists of delegates differ.
-
-The roster is the dated list of the council's delegates. A post is a position that somebody holds in
-a body, such as a committee. A group is the delegates who were elected in the same area.
-"""
+"""The roster on one day, and how two lists of delegates differ."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -149,7 +145,6 @@ def compare(before: Iterable[Delegate], after: Iterable[Delegate]) -> Difference
 
 
 def with_positions(delegate: Delegate, positions: Iterable[Position]) -> Delegate:
-    """Return a delegate with exactly these posts, sorted and without repeats."""
     return replace(delegate, positions=tuple(sorted(set(positions))))
 
 
@@ -185,12 +180,10 @@ def with_role(delegate: Delegate, role: str, bodies: Mapping[str, str]) -> Deleg
 
 
 def standing_name(bodies: Mapping[str, str]) -> str:
-    """Return the name that the Standing Committee has among the bodies, or its usual name."""
     return next((name for name, kind in bodies.items() if kind == "standing"), STANDING_COMMITTEE)
 
 
 def parse_group(name: str) -> tuple[int | None, str]:
-    """Return a group's number, if its name has one, and the rest of the name."""
     words = normalize_text(name)
     match = _GROUP_NUMBER.match(words)
     # `Vị Thanh` is a place, not group VI.

@@ -1,8 +1,4 @@
-"""Suspend a delegate, reinstate them, and correct or delete a suspension.
-
-A suspended delegate keeps their mandate (their time in office) but may not act. A `paper` is the
-decision that suspends or reinstates them.
-"""
+"""Suspend a delegate, reinstate them, and correct or delete a suspension."""
 
 from datetime import date
 

@@ -70,8 +70,6 @@ phones = Table(
 
 
 class Mandate(Record, frozen=True):
-    """A delegate's time in office within one term."""
-
     stored_in = mandates
 
     id: int

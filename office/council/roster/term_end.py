@@ -1,9 +1,6 @@
 """Who stays and who leaves as the newest term begins, and what each of them must hand over.
 
 Nothing is stored, so the answer follows every correction of the list.
-
-A leaver is a delegate of the old term who is not in the new one. A departure describes what a
-person loses from a day on, and the listings are the work that they hold.
 """
 
 from collections.abc import Iterator
@@ -40,8 +37,6 @@ SETTLING = timedelta(days=90)  # after a term's first day, while its list and po
 
 
 class TermChange(NamedTuple):
-    """The newest term, with its delegates and those of the day before it."""
-
     term: Term
     day: date  # today, or the term's first day if that is later
     old: dict[str, Delegate]  # empty once the term has settled
@@ -75,7 +70,6 @@ class DepartingDelegate(NamedTuple):
 
 
 def term_change(connection: Connection, today: date) -> TermChange | None:
-    """Return the newest term with its old and new delegates, or None if there is no term."""
     term = next(iter(queries.list_terms(connection)), None)
     if term is None:
         return None
@@ -166,12 +160,10 @@ def _departure(
 
 
 def _lost_post(before: Delegate, after: Delegate) -> bool:
-    """Return whether a re-elected delegate has lost a post other than that in their group."""
     return any(held.kind != "group" and held not in after.positions for held in before.positions)
 
 
 def _still_leads(request: PageRequest, change: TermChange, person: str) -> bool:
-    """Return whether a leaver leads the council until the new one has elected its leaders."""
     was_chair = person in change.old and change.old[person].role == "chair"
     has_successor = any(delegate.role == "chair" for delegate in change.new.values())
     return (was_chair and not has_successor) or bool(request.site.roles_today(person) & LEADING)

@@ -21,7 +21,6 @@ FIELDS = 5000
 
 
 def page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the leavers with the work that each holds, and the choices of who takes it over."""
     change = term_change(request.db, request.today)
     if change is None:
         return request.redirect(PATH)

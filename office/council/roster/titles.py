@@ -1,9 +1,4 @@
-"""Reads the posts that a delegate's title names, and rewords it when they have changed.
-
-A title is the free text, shown beside a name, that lists a person's posts. A clause is the part of
-it that names one post. `bodies` maps the name of each of the council's bodies to its kind. An
-officer is a post in the People's Committee or one of its departments, with its holder.
-"""
+"""Reads the posts that a delegate's title names, and rewords it when they have changed."""
 
 import re
 from collections.abc import Collection, Iterator, Mapping
@@ -66,7 +61,6 @@ def split_title(title: str) -> list[str]:
 
 
 def _is_shown(officer: Officer) -> bool:
-    """Return whether a post belongs in a title: it is elected, or leads a department."""
     if officer.kind == "department":
         return officer.rank == "head"
     return office_of(officer.wording) is not Office.OTHER
@@ -118,13 +112,11 @@ def _named(delegate: Delegate, bodies: Mapping[str, str]) -> tuple[str, str]:
 
 
 def _key(kind: str, wording: str) -> tuple[str, str]:
-    """Return the key by which different wordings of a post are matched."""
     words = normalize_text(wording).replace("hoi dong nhan dan", "hdnd")
     return kind, re.sub(r"(?<=hdnd) .*| chuyen trach| kiem nhiem", "", words)
 
 
 def _wording(post: Position) -> str:
-    """Return a post as a title would state it, such as `Trưởng Ban Pháp chế`."""
     if post.kind == "group" or (post.kind == "standing" and post.rank == "head"):
         return post.title
     return f"{re.sub('(?i) ban$', '', post.title)} {post.body}"

@@ -49,7 +49,6 @@ def undoable(request: PageRequest) -> str:
 def render_form(
     request: PageRequest, form: Form, name: str, error: UserError | None = None, **values: object
 ) -> Response:
-    """Show a form under the words `roster.form_<name>`."""
     title = text(request.user.language, f"roster.form_{name}")
     hint = text(request.user.language, f"roster.hint_{name}")
     return render(
@@ -64,7 +63,6 @@ def render_form(
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
-    """List the delegates of a day, and then everybody else."""
     asked = request.query.get("q", "").strip()[:60]
     try:
         context = _term_context(request)
@@ -104,7 +102,6 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def add_staff(request: PageRequest) -> Response:
-    """Create a staff account and go to its page, or show the list again with the error."""
     try:
         return request.redirect(f"/office/people/{create_account(request)}")
     except UserError as error:
@@ -112,7 +109,6 @@ def add_staff(request: PageRequest) -> Response:
 
 
 def _term_context(request: PageRequest) -> dict[str, Any]:
-    """Return the template values of the term around the requested day."""
     day = requested_day(request)
     term = queries.nearest_term(request.db, day)
     return {
@@ -174,7 +170,6 @@ def edit_term(request: PageRequest) -> Response:
 
 
 def _refuse_duplicate(connection: Connection, label: str, stored: Term | None) -> None:
-    """Raise UserError if a term other than `stored` has this number."""
     for other in queries.list_terms(connection):
         is_comparable = any(map(all, zip(parse_term(label), parse_term(other.label), strict=True)))
         is_other = other.id != (stored and stored.id)
@@ -183,8 +178,6 @@ def _refuse_duplicate(connection: Connection, label: str, stored: Term | None) -
 
 
 def delete_term(request: PageRequest) -> Response:
-    """Delete a term on which nothing depends."""
-
     def work(tx: Change) -> bool:
         term = _get_term(tx.connection, request)
         if obstacle := find_obstacle(tx.connection, request.site.sessions.schedule(), term):

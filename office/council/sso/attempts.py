@@ -56,7 +56,6 @@ def end(request: PageRequest) -> bool:
 
 
 def _named(request: PageRequest) -> ColumnElement[bool]:
-    """Return the condition for the unexpired attempt of this browser that the URL names."""
     return (
         (sso_attempt.c.state == token_digest(request.query.get("state", "")))
         & (sso_attempt.c.device == request.user.visit.device)

@@ -39,8 +39,6 @@ Url = Annotated[str, Meta(pattern=r"^https?://[\w.:-]+(/[!-~]*)?\Z")]
 
 
 class Metadata(Struct, frozen=True):
-    """The provider's discovery document."""
-
     issuer: str
     authorization_endpoint: Url
     token_endpoint: Url
@@ -186,7 +184,6 @@ class Provider:
         return tokens
 
     def _keys(self) -> list[jwk.Key]:
-        """Fetch the provider's usable signing keys."""
         reply = http.request("GET", self._metadata.jwks_uri, timeout=TIMEOUT)
         keys: list[jwk.Key] = []
         for entry in reply.check().json(_Keys).keys:

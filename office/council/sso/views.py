@@ -1,8 +1,4 @@
-"""Send the browser to the provider, and sign in or link an account when it returns.
-
-The provider is the OpenID Connect service that checks who a member of staff is. An attempt is a
-sign-in in progress, found by the `state` in the URL.
-"""
+"""Send the browser to the provider, and sign in or link an account when it returns."""
 
 import re
 from collections.abc import Iterator
@@ -40,8 +36,6 @@ _waiting = BoundedSemaphore(MAX_WAITING)
 
 
 def or_password_form(handler: Handler) -> Handler:
-    """Wrap a handler so that a failed sign-in shows the password form with the error."""
-
     def wrapper(request: PageRequest) -> Response:
         try:
             return handler(request)
@@ -59,7 +53,6 @@ def start(request: PageRequest) -> Response:
 
 
 def link(request: PageRequest) -> Response:
-    """Begin to link the user's account with their identity at the provider."""
     _require_staff(request)
     return reauthenticated(lambda confirmed: _send_to_provider(confirmed, confirmed.session.id))(
         request
@@ -88,7 +81,6 @@ def callback(request: PageRequest) -> Response:
 
 @or_password_form
 def finish(request: PageRequest) -> Response:
-    """Redeem the provider's code, and then sign in, link the account or ask for a TOTP code."""
     auth = request.site.auth
     settings = _settings(request)
     attempt = attempts.find(request, issuer_of(settings), verified=False)
@@ -127,7 +119,6 @@ def code_form(request: PageRequest) -> Response:
 
 @or_password_form
 def submit_code(request: PageRequest) -> Response:
-    """Check the TOTP code of somebody whom the provider has verified, and sign them in."""
     identity = _verified_identity(request)
     code = request.form.get("code", "")
     try:
@@ -226,5 +217,4 @@ def _render_code_form(
 
 
 def _forward(request: PageRequest, url: str) -> Response:
-    """Return a page that sends the browser on to a URL, in place of a redirect."""
     return request.render("again.html", target=url)

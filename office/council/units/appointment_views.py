@@ -1,9 +1,4 @@
-"""The forms of posts and deputies, and their undo.
-
-An appointment is either a post in a unit, or a deputyship: standing in for the holder of a post on
-certain days. Its parent is that unit or that post. A unit is an organisation or a part of one, such
-as a committee or a department.
-"""
+"""The forms of posts and deputies, and their undo."""
 
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -57,8 +52,6 @@ def edit(kind: AppointmentKind, request: PageRequest) -> Response:
 
 
 def save(kind: AppointmentKind, request: PageRequest) -> Response:
-    """Add, change or remove an appointment, and go back to its unit."""
-
     def work(tx: Change) -> int | None:
         unit, parent, row, form = _load(tx.connection, kind, request)
         if row and "remove" in request.form:
@@ -80,7 +73,6 @@ def save(kind: AppointmentKind, request: PageRequest) -> Response:
 
 
 def _first_day_without(request: PageRequest, row: HeldPost, form: AppointmentForm) -> date | None:
-    """Return the first day without a post, if the form removes, shortens or demotes it."""
     if "remove" in request.form or (row.rank == "head" and form.data["rank"] != "head"):
         return request.today
     last: date | None = form.data["last_day"]
@@ -113,7 +105,6 @@ def _to_unit(request: PageRequest, unit: int | None) -> Response:
 
 
 def _unit_path(request: PageRequest, unit: int | None, query: str = "") -> str:
-    """Return the URL of the unit's page, or of the home page if the user may not see the unit."""
     is_open = may(actor_of(request), SEE_UNIT, {"id": unit})
     return f"/office/units/{unit}{query}" if is_open else "/office"
 
@@ -153,7 +144,6 @@ def _get_parent(connection: Connection, kind: AppointmentKind, id: int | str) ->
 
 
 def _candidates(connection: Connection, request: PageRequest, unit_id: int) -> dict[str, str]:
-    """Return the labels of those who can get a post in a unit, by person."""
     people = list(accounts_by_name(request).values())
     if delegates := required_delegates(connection, unit_id, request.today):
         people = [account for account in people if account.person in delegates]

@@ -1,8 +1,4 @@
-"""Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post.
-
-A unit is an organisation or a part of one, such as a committee or a department. A deputy is
-somebody who stands in for the holder of a post on certain days.
-"""
+"""Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post."""
 
 from datetime import date
 from typing import NamedTuple
@@ -82,12 +78,10 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
 
 
 def format_days(first: date, last: date | None) -> str:
-    """Return an appointment's days as its notice gives them."""
     return " – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day)
 
 
 def _require_mandate(connection: Connection, id: int, day: date) -> None:
-    """Refuse a post in one of the council's bodies whose holder is no delegate on a day."""
     query = select(post.c.id).filter_by(id=id).where(has_needed_mandate(post.c.person, day))
     if connection.scalar(query) is None:
         raise UserError("units.needs_mandate", day=f"{day:%d/%m/%Y}")
@@ -125,7 +119,6 @@ def drop_void_notices(tx: Change, person: str, since: int) -> None:
 def _appointments_of(
     connection: Connection, kind: AppointmentKind, person: str
 ) -> set[tuple[str, str, str]]:
-    """Return the title, unit and days of somebody's appointments, as their notices have them."""
     query = select(post.c.title, unit.c.name, *kind.table.c["first_day", "last_day"])
     query = query.select_from(post.join(unit) if kind is POST else deputy.join(post).join(unit))
     rows = connection.execute(query.where(kind.table.c.person == person))
@@ -133,12 +126,10 @@ def _appointments_of(
 
 
 def notify_of_change(tx: Change, person: str, its_unit: Unit) -> None:
-    """Notify somebody that their appointment in a unit was changed or removed."""
     drop_void_notices(tx, person, tx.now)
     link = notices_of(tx, person)
     notify(tx.connection, person, "units.changed", tx.now, link=link, unit=its_unit.name)
 
 
 def unit_of(connection: Connection, parent: Unit | HeldPost) -> Unit:
-    """Return the unit in which an appointment under this parent is held."""
     return parent if isinstance(parent, Unit) else get_by_id(connection, Unit, parent.unit)

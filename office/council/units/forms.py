@@ -1,8 +1,6 @@
 """The forms of a unit, a post, a deputy and a merger.
 
-A unit is an organisation or a part of one, such as a committee or a department. A deputy is
-somebody who stands in for the holder of a post on certain days. In a merger, the heir is the unit
-that takes over. `KINDS_IN_FILES` lists how imported files write each kind of unit.
+`KINDS_IN_FILES` lists how imported files write each kind of unit.
 """
 
 from typing import Any

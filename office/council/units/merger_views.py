@@ -1,8 +1,4 @@
-"""The page on which a unit is merged into another, and on which that is undone.
-
-A unit is an organisation or a part of one, such as a committee or a department. The heir is the
-unit that takes over its open work.
-"""
+"""The page on which a unit is merged into another, and on which that is undone."""
 
 import json
 
@@ -23,7 +19,6 @@ from office.kit.rights.tables import Unit
 
 
 def page(request: PageRequest) -> Response:
-    """Show the form, or what went over to the heir."""
     old = get_by_id(request.db, Unit, request.path["id"])
     form = _form(request.db, request, old)
     merger = unit_mergers.merger_of(request.db, old.id)
@@ -36,8 +31,6 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Merge the unit in the URL into the chosen heir, or undo its merger."""
-
     def work(tx: Change) -> int | None:
         old = get_by_id(tx.connection, Unit, request.path["id"])
         merger = unit_mergers.merger_of(tx.connection, old.id)

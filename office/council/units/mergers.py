@@ -30,7 +30,6 @@ class NamedMerger(Merger, frozen=True):
 
 
 def mergers_of(connection: Connection, id: int | None) -> list[NamedMerger]:
-    """Return the mergers in which a unit took part, with both names."""
     old, heir = unit.alias(), unit.alias()
     query = select(mergers, old.c.name.label("old_name"), heir.c.name.label("heir_name"))
     query = query.join(old, old.c.id == mergers.c.unit).join(heir, heir.c.id == mergers.c.heir)
@@ -39,7 +38,6 @@ def mergers_of(connection: Connection, id: int | None) -> list[NamedMerger]:
 
 
 def merger_of(connection: Connection, id: int | None) -> NamedMerger | None:
-    """Return the merger that ended a unit."""
     return next((merger for merger in mergers_of(connection, id) if merger.unit == id), None)
 
 
@@ -100,7 +98,6 @@ def undo(tx: Change, merger: NamedMerger) -> None:
 
 
 def _notify_successor(tx: Change, key: str, old: str, heir: int) -> None:
-    """Send the notice `key` about the unit named `old` to everybody in the heir."""
     for person in people_in_units(tx.connection, unit.c.id == heir, tx.now):
         notify(tx.connection, person, key, tx.now, link="/office", old=old)
 

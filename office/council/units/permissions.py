@@ -1,7 +1,4 @@
-"""Who sees units and who changes them. A post gives rights, so only administrators give one.
-
-A deputy is somebody who stands in for the holder of a post on certain days.
-"""
+"""Who sees units and who changes them. A post gives rights, so only administrators give one."""
 
 from msgspec.structs import replace
 

@@ -25,7 +25,6 @@ def get_by_id[RecordT: Record](
 
 
 def accounts_by_name(request: PageRequest) -> dict[str, accounts.Account]:
-    """Return every account by its person, in the order of given names."""
     results = sorted(
         accounts.list_accounts(request.site.auth), key=lambda account: sort_key(account.name)
     )

@@ -22,7 +22,6 @@ class UnitImporter(Importer):
     """Imports units, and also takes each one's e-mail address."""
 
     def select_existing(self, actor: Actor) -> Select[Any]:
-        """Select the stored units with their addresses, for comparing with a file's rows."""
         query = super().select_existing(actor)
         query = query.add_columns(func.coalesce(contacts.c.address, "").label("email"))
         return query.outerjoin(contacts, contacts.c.name == self.table.c.name)
@@ -39,7 +38,6 @@ class Units(Register):
         return UnitImporter(**options)
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
-        """Add a unit, with the e-mail address that a file gives it."""
         row = dict(values)
         address = row.pop("email", "")
         id = super().add(tx, actor, row)
@@ -49,7 +47,6 @@ class Units(Register):
 
 
 def _of_kinds(kinds: tuple[str, ...]) -> str:
-    """Return the query string that filters the list by these kinds."""
     return "&".join(f"kind.{index}={kind}" for index, kind in enumerate(kinds))
 
 

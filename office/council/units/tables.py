@@ -1,7 +1,4 @@
-"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`.
-
-A merger's heir is the unit that takes over from the merged one.
-"""
+"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`."""
 
 from datetime import date
 
@@ -34,8 +31,6 @@ contacts = Table(
 
 
 class DeputyAppointment(Record, frozen=True):
-    """The days on which a person stands in for the holder of a post."""
-
     stored_in = deputy
 
     id: int
@@ -46,8 +41,6 @@ class DeputyAppointment(Record, frozen=True):
 
 
 class Merger(Record, frozen=True):
-    """The merger of a unit into its heir."""
-
     stored_in = mergers
 
     id: int

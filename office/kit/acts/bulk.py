@@ -2,9 +2,6 @@
 
 The job holds the write lock for one batch at a time, so other users can still save. After a crash
 it resumes at the first uncommitted batch.
-
-A step is the function that does an action to one batch of items. A change (`tx`) is a transaction
-that is recorded in the change log.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -76,7 +73,6 @@ class Bulk:
             enqueue(tx.connection, self.job, args, owner=request.acting_user.actor)
 
     def _run_batch(self, tx: Change, args: BulkArgs, number: int) -> None:
-        """Run the step on one batch and mark the batch as done, unless it already is."""
         condition = (action_batches.c.act == args.act) & (action_batches.c.number == number)
         if pending := tx.connection.scalar(select(action_batches.c.pending).where(condition)):
             self.steps[args.step](tx, args.actor, msgspec.json.decode(pending))

@@ -1,7 +1,6 @@
 """Make form submissions idempotent, even when a repeat reaches another hub.
 
-A change is a transaction that is recorded in the change log. Each submission is stored under its
-key, with a row for each batch of its work; most have only one.
+Each submission is stored under its key, with a row for each batch of its work; most have only one.
 """
 
 from collections.abc import Callable
@@ -30,7 +29,6 @@ def submission_key(request: PageRequest) -> str:
 
 
 def is_resubmission(connection: Connection, request: PageRequest) -> bool:
-    """Return whether the same submission has already been recorded."""
     query = select(action_batches.c.act).where(action_batches.c.act == submission_key(request))
     return connection.scalar(query.limit(1)) is not None
 
@@ -62,7 +60,6 @@ def run_idempotent[Result](
 def record_batches(
     connection: Connection, request: PageRequest, rows: list[dict[str, object]]
 ) -> None:
-    """Store the batches of this submission, and delete those of expired submissions."""
     connection.execute(action_batches.delete().where(action_batches.c.at < request.now - RETENTION))
     numbered = [{"number": number, **row} for number, row in enumerate(rows)]
     connection.execute(

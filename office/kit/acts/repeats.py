@@ -1,8 +1,4 @@
-"""Answer a repeated submission with the first one's redirect, whatever its handler does.
-
-A repeat is the same form sent again, as by a double click. The sender is an account, or a secret
-link that works without one.
-"""
+"""Answer a repeated submission with the first one's redirect, whatever its handler does."""
 
 import time
 from contextlib import suppress
@@ -63,7 +59,6 @@ def sent_elsewhere(request: PageRequest) -> Select[int]:
 
 
 def _account_prefix(request: PageRequest) -> str:
-    """Return the beginning that all keys of this account's or link's submissions share."""
     sender = request.session.person if request.user.session else request.user.path
     return f"{fingerprint_of(sender)}:"
 

@@ -1,8 +1,4 @@
-"""Summarize and undo a form action.
-
-An action is all that one submission of a form did, and `key` identifies that submission. It
-consists of one or more changes, which are transactions recorded in the change log.
-"""
+"""Summarize and undo a form action."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -26,7 +22,6 @@ class ActionSummary(NamedTuple):
 
 
 def undoable_changes(connection: Connection, key: str, person: str) -> list[int]:
-    """Return the ids of the changes made by a person's action and not undone, newest first."""
     undone = select(changes.c.undoes).where(changes.c.undoes.is_not(None)).correlate(None)
     logged = select(changes.c.id).join(action_batches, action_batches.c.change == changes.c.id)
     query = logged.where(

@@ -31,8 +31,6 @@ for _name in ("httpx2", "httpcore2"):  # they log URLs and headers, which may ho
 
 
 class Reply(msgspec.Struct, frozen=True):
-    """A complete response of any status but a redirect."""
-
     status: int
     headers: httpx2.Headers
     content: bytes  # empty if it was written to `into`
@@ -164,7 +162,6 @@ def join_url(base: str, path: str) -> str:
 
 
 def _client(host: str, timeout: float) -> httpx2.Client:
-    """Return a client that uses the environment's proxies, or raise if it cannot use one."""
     context, uses_proxies = _tls_context(), host not in LOOPBACK
     try:
         if uses_proxies:
@@ -219,7 +216,6 @@ def _read(response: httpx2.Response, limit: int, deadline: float) -> Iterator[by
 
 
 def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
-    """Turn the client's error into a `ServiceError` that says what went wrong."""
     if isinstance(error, httpx2.ConnectError | httpx2.ConnectTimeout | httpx2.ProxyError):
         return ServiceError(
             _connect_reason(error), certificate_fault(error), temporary=True, host=host
@@ -230,7 +226,6 @@ def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
 
 
 def _connect_reason(error: BaseException | None) -> str:
-    """Return the catalogue key that says why a connection could not be made."""
     while error:
         if isinstance(error, socket.gaierror):
             return "connections.no_host"

@@ -1,8 +1,4 @@
-"""Find the pages and texts that belong to a module which is switched off.
-
-A module is a group of features that a council can switch off. It consists of slices, which are the
-office's feature packages.
-"""
+"""Find the pages and texts that belong to a module which is switched off."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -33,7 +29,6 @@ def _routes_off(modules_off: frozenset[str]) -> dict[str, str]:
 
 
 def is_link_off(link: str) -> bool:
-    """Return whether a link leads to a page of a module that is off."""
     path = urlsplit(link).path
     return any(_pattern_of(route).match(path) for route in routes_off())
 

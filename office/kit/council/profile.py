@@ -1,8 +1,6 @@
 """The profile of the council that the running page or job serves.
 
 Child processes import this module, so it must not import the database.
-
-A module is a group of features that a council can switch off.
 """
 
 from collections.abc import Callable
@@ -53,7 +51,6 @@ class Profile(Struct, frozen=True, kw_only=True):
 
     @property
     def is_commune(self) -> bool:
-        """Whether this is a commune, a ward or a special zone."""
         return self.level in (CouncilLevel.COMMUNE, CouncilLevel.WARD, CouncilLevel.ZONE)
 
     @property
@@ -82,14 +79,12 @@ def current_profile() -> Profile:
 
 
 def module_on(name: str) -> bool:
-    """Return whether a module of `office.slices.MODULES` is switched on."""
     return name not in _current.get().modules_off
 
 
 def call_with_profile[*Arguments, Result](
     profile: Profile, function: Callable[[*Arguments], Result], *args: *Arguments
 ) -> Result:
-    """Call a function with this profile and the vocabulary of its level."""
     context = copy_context()
     context.run(_current.set, profile)
     context.run(council_level.set, profile.level or "")

@@ -13,24 +13,20 @@ DELEGATION_WORK = "delegation"
 
 
 def for_delegation() -> bool:
-    """Return whether the running page or job works for the delegation."""
     return delegation_wording.get()
 
 
 def current_workspace() -> str:
-    """Return the current workspace: the council's, unless `call_in_workspace` has set the other."""
     return DELEGATION_WORK if for_delegation() else COUNCIL_WORK
 
 
 def workspace_key(name: str) -> str:
-    """Return the key of a stored text that each body has for itself."""
     return f"{DELEGATION_WORK}/{name}" if for_delegation() else name
 
 
 def call_in_workspace[*Arguments, Result](
     workspace: str, function: Callable[[*Arguments], Result], *args: *Arguments
 ) -> Result:
-    """Call a function with this workspace as the current one, and return its result."""
     context = copy_context()
     context.run(delegation_wording.set, workspace == DELEGATION_WORK)
     return context.run(function, *args)

@@ -1,7 +1,4 @@
-"""Keeps the council's rows apart from the National Assembly delegation's in one table.
-
-A workspace names one of these two bodies. The current one is that of the running page or job.
-"""
+"""Keeps the council's rows apart from the National Assembly delegation's in one table."""
 
 from sqlalchemy import Boolean, Column, ColumnElement, FromClause, Text, bindparam, select
 
@@ -15,7 +12,6 @@ from office.kit.council.workspace import (
 
 
 def workspace_column() -> Column[str]:
-    """Return the column `workspace`, which a new row fills with the current workspace."""
     return Column(
         "workspace",
         Text,

@@ -66,13 +66,11 @@ def verify_office(
 
 
 def verify_backup(backup: Path) -> VerifiedOffice:
-    """Verify the office data of a backup, using only the backup's folder."""
     with _as_folder(backup) as folder:
         return verify_extracted(backup, folder)
 
 
 def verify_extracted(backup: Path, folder: Path) -> VerifiedOffice:
-    """Verify office data extracted from a backup, and that none of it is missing."""
     verified = verify_office(backup_store(backup), folder, skip_marked=True)
     if backup_has_more_changes(backup, verified):
         raise VerificationError(0, "office_lost")
@@ -94,7 +92,6 @@ def backup_has_more_changes(backup: Path, office: VerifiedOffice) -> bool:
 
 
 def backup_store(backup: Path) -> FolderStore | EncryptedFiles:
-    """Return the file store of a backup, or of a data folder used as one."""
     if opened := encrypted_backups.opened(backup):
         return opened.files
     folder = backup / "files"
@@ -165,7 +162,6 @@ def extract(source: Path, folder: Path, copy: Callable[[Path, Path], None] = cop
 
 
 def has_changes(data_dir: Path, database_url: str = "") -> bool:
-    """Return whether the office has any logged change."""
     with _open_read_only(data_dir, database_url) as engine:
         if engine is None:
             return False
@@ -178,7 +174,6 @@ def has_changes(data_dir: Path, database_url: str = "") -> bool:
 
 
 def copy_files(source: Store, target: Settings, data_dir: Path, database_url: str = "") -> None:
-    """Copy the intact files that the target's store lacks."""
     store = open_store(target)
     for digest in progress.track("cli.backup_step_files", _file_sizes(data_dir, database_url)):
         if not is_intact(store, digest):
@@ -206,7 +201,6 @@ def copy_office(
 
 
 def write_sidecar(backup: Path, suffix: str, content: str) -> None:
-    """Write a small text file beside a backup, unless there is nothing to write."""
     if content:
         with write_errors(backup.parent):
             backups.sibling_path(backup, suffix).write_text(content, encoding="ascii")
@@ -220,7 +214,6 @@ def verify_office_tables(data_dir: Path, database_url: str = "") -> VerifiedOffi
 
 
 def _file_sizes(data_dir: Path, database_url: str = "") -> dict[str, int]:
-    """Return the size of every stored file by its digest, or nothing if there is no office."""
     with _open_read_only(data_dir, database_url) as engine:
         if engine is None:
             return {}
@@ -230,7 +223,6 @@ def _file_sizes(data_dir: Path, database_url: str = "") -> dict[str, int]:
 
 @contextmanager
 def _open_read_only(data_dir: Path, database_url: str) -> Iterator[Engine | None]:
-    """Yield a read-only engine, or None if the folder has no office database."""
     engine = read_only_engine(data_dir, database_url, OFFICE_FILE)
     try:
         yield engine if database_url or (data_dir / OFFICE_FILE).exists() else None

@@ -3,8 +3,7 @@
 Nothing waits for a backup, so a file may be deleted after the tables that name it were copied.
 That is no damage: the tables are then copied again.
 
-Each such try is an attempt. A file is named by its SHA-256 digest, and is needed if a row refers to
-it. The live tables are those of the running office.
+A file is named by its SHA-256 digest, and is needed if a row refers to it.
 """
 
 import errno
@@ -165,7 +164,6 @@ class FileCopier:
             engine.dispose()
 
     def _copy_all(self, sizes: Mapping[str, int]) -> set[str]:
-        """Copy files if there is room for all, and return the digests of the unreadable ones."""
         if not sizes:
             return set()
         # Each file passes through a temporary file.
@@ -234,7 +232,6 @@ def _read_until_error(store: Store, digest: str) -> Iterator[bytes]:
 
 @contextmanager
 def write_errors(folder: Path) -> Iterator[None]:
-    """Turn an error in writing to a folder into `BackupWriteError`."""
     try:
         yield
     except (OSError, sqlite3.OperationalError, DBAPIError) as error:

@@ -11,7 +11,6 @@ from hub.settings import Settings
 
 @contextmanager
 def read_live(settings: Settings) -> Iterator[Connection]:
-    """Yield a read-only connection, and close its engine afterwards."""
     engine = read_only_engine(settings.data_dir, settings.database_url)
     try:
         with engine.connect() as connection:

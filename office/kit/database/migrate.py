@@ -2,8 +2,6 @@
 
 Each package numbers its own, so work on two slices never conflicts. The kit's run first. A
 migration that needs another package's table declares `depends_on = ["kit.rights/0001_units"]`.
-
-A slice is a feature package of the office, and the kit is `office.kit`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -36,7 +34,6 @@ class NewerOffice(UserError, SQLAlchemyError):
 
 @cache
 def find_migrations(root: Path = ROOT) -> Mapping[str, Path]:
-    """Return the file of each migration by its name, such as `guests/0001_guests`."""
     paths = {
         f"{_stored_name(file.relative_to(root).parts[:-2])}/{file.stem.removeprefix('v')}": file
         for file in root.rglob("migrations/v*.py")
@@ -60,26 +57,22 @@ def _sort_key(migration: str) -> tuple[bool, bool, str, str]:
 
 @cache
 def load_metadata() -> MetaData:
-    """Import the tables of every package that has migrations, and return their metadata."""
     for _, file in sorted({package_of(name): it for name, it in find_migrations().items()}.items()):
         import_module(".".join((*file.relative_to(ROOT.parent).parts[:-2], "tables")))
     return office
 
 
 def package_of(migration: str) -> str:
-    """Return the stored name of the package that a migration belongs to."""
     return migration.partition("/")[0]
 
 
 def applied_migrations(connection: Connection) -> set[str]:
-    """Return the names of the migrations applied to a database."""
     if not inspect(connection).has_table(migrations.name):
         return set()
     return set(connection.scalars(select(migrations.c.name)))
 
 
 def upgrade(connection: Connection, available: Mapping[str, Path]) -> None:
-    """Run the missing migrations atomically, under the office's write lock."""
     with connection.begin():
         if applied_migrations(connection) == set(available):
             return
@@ -109,7 +102,6 @@ def run_missing(connection: Connection, available: Mapping[str, Path]) -> None:
 
 
 def _in_dependency_order(pending: dict[str, list[str]]) -> Iterator[str]:
-    """Yield each migration after its dependencies and the earlier ones of its package."""
     while pending:
         first = {package_of(name): name for name in reversed(pending)}.values()
         ready = [name for name in pending if name in first and not pending.keys() & pending[name]]

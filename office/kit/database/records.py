@@ -36,14 +36,12 @@ class Record(Struct, frozen=True):
         return cls(*[row[field] for field in cls.__struct_fields__])
 
     def as_dict(self) -> Values:
-        """Return the fields by name, for example to fill a form."""
         return asdict(self)
 
 
 def fetch_all[RecordT: Record](
     connection: Connection, kind: type[RecordT], query: Executable
 ) -> list[RecordT]:
-    """Run a query and return its rows as records."""
     result = connection.execute(query)
     positions = _positions(kind, tuple(result.keys()))
     return [kind(*[row[position] for position in positions]) for row in result]
@@ -52,7 +50,6 @@ def fetch_all[RecordT: Record](
 def fetch_first[RecordT: Record](
     connection: Connection, kind: type[RecordT], query: Executable
 ) -> RecordT | None:
-    """Run a query and return its first row as a record, or None if it has no row."""
     row = connection.execute(query).first()
     return None if row is None else kind.from_row(row)
 
@@ -60,7 +57,6 @@ def fetch_first[RecordT: Record](
 def fetch_one[RecordT: Record](
     connection: Connection, kind: type[RecordT], query: Executable
 ) -> RecordT:
-    """Run a query that must have exactly one row, and return that as a record."""
     return kind.from_row(connection.execute(query).one())
 
 
@@ -76,7 +72,6 @@ def get_or_404[RecordT: Record](
 
 @lru_cache(maxsize=1024)
 def _positions(kind: type[Record], columns: tuple[str, ...]) -> tuple[int, ...]:
-    """Return where each of a record's fields stands among a query's columns."""
     if missing := [field for field in kind.__struct_fields__ if field not in columns]:
         raise TypeError(f"The query has no column for {kind.__name__}'s fields {missing}")
     return tuple(columns.index(field) for field in kind.__struct_fields__)

@@ -13,7 +13,6 @@ _encode_json = msgspec.json.Encoder(enc_hook=str.__str__).encode  # SQLAlchemy's
 
 
 def encode(row: Mapping[Any, Any]) -> str:
-    """Return a row as one line of JSON."""
     return _encode_json(dict(row)).decode()
 
 
@@ -28,7 +27,6 @@ def decode(table: Table, line: str | bytes) -> Values:
 
 
 def _convert(column: ColumnElement[Any], value: object) -> object:
-    """Restore a value whose type JSON lacks, such as a date, to its column's Python type."""
     if value is not None and isinstance(column.type, _NOT_IN_JSON):
         return msgspec.convert(value, column.type.python_type)
     return value

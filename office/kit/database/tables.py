@@ -30,8 +30,6 @@ changed_rows = Table(
 
 
 class ChangedRow(Record, frozen=True):
-    """The log's entry for one row in one change, with the row before and after as JSON."""
-
     stored_in = changed_rows
 
     change: int

@@ -86,7 +86,6 @@ def _load(file: Path, target: Connection) -> Iterator[Table]:
 
 
 def _value_parser(column: Column[Any]) -> Callable[[bytes], object]:
-    """Return the function that turns a dump's bytes into a value of this column."""
     kind: Any = str if _is_json(column) else column.type.python_type
     parse = kind.fromisoformat if kind in (date, datetime, time) else kind
     return dump.READERS.get(kind, lambda raw_value: parse(raw_value.decode()))

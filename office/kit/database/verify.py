@@ -1,7 +1,7 @@
 """Verify the change log's hash chain, every row against the log, and every file. Read-only.
 
-A change is one logged transaction, and a revision is what it did to one row. A redacted change had
-personal data erased from the log, and is checked against the digest of what remains.
+A redacted change had personal data erased from the log, and is checked against the digest of what
+remains.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -25,8 +25,6 @@ BATCH_SIZE = 500
 
 
 class VerifiedOffice(NamedTuple):
-    """The result of verification: each change's digest, and file sizes by digest."""
-
     digests: tuple[str, ...] = ()
     files: Mapping[str, int] = {}
     needed: frozenset[str] = frozenset()  # files that a row refers to
@@ -35,7 +33,6 @@ class VerifiedOffice(NamedTuple):
     damaged: frozenset[str] = frozenset()  # files that the office already knows to be lost
 
     def describe(self, digest: str) -> str:
-        """Return a file's digest, with its name if it has one."""
         return f"{digest} ({self.names[digest]})" if digest in self.names else digest
 
 
@@ -76,12 +73,10 @@ def reflect(connection: Connection, name: str) -> Table:
 
 
 def stream(connection: Connection, query: Select[Any]) -> Result[Any]:
-    """Execute a query and fetch its rows in batches."""
     return connection.execute(query.execution_options(yield_per=BATCH_SIZE))
 
 
 def _verify(connection: Connection) -> VerifiedOffice:
-    """Check the hash chain and every logged table, and collect what is known about the files."""
     applied_names = applied_migrations(connection)
     existing = set(inspect(connection).get_table_names())
     if not applied_names and changes.name not in existing:
@@ -109,7 +104,6 @@ def _verify(connection: Connection) -> VerifiedOffice:
 
 
 def _unused_tables(connection: Connection, names: set[str]) -> set[str]:
-    """Return the tables with no row and no logged change, which are not worth reflecting."""
     logged = set(connection.scalars(select(changed_rows.c.table_name).distinct()))
     quote = connection.dialect.identifier_preparer.quote
     return {
@@ -120,13 +114,11 @@ def _unused_tables(connection: Connection, names: set[str]) -> set[str]:
 
 
 def _redacted_digests(connection: Connection) -> dict[int, str]:
-    """Return the latest digest of each redacted change."""
     query = select(redactions.c.change, redactions.c.digest).order_by(redactions.c.id)
     return {row.change: row.digest for row in connection.execute(query)}
 
 
 def _attachment_names(connection: Connection) -> dict[str, str]:
-    """Return a description of each attached file by its digest: its name, table and row."""
     attached = select(*attachments.c["file", "name", "table_name", "row_id"])
     return {file: f"{name}, {table} {id}" for file, name, table, id in connection.execute(attached)}
 
@@ -159,13 +151,11 @@ def _erased_files(connection: Connection) -> set[str]:
 
 
 def _has(connection: Connection, column: Column[Any]) -> bool:
-    """Return whether the database, whose schema may be older, has a column."""
     found = inspect(connection).get_columns(column.table.name)
     return any(other["name"] == column.name for other in found)
 
 
 def _verify_chain(connection: Connection, redacted: Mapping[int, str]) -> Iterator[str]:
-    """Check each change against its digest, and yield the digests in order."""
     query = select(changes.outerjoin(changed_rows)).order_by(changes.c.id, changed_rows.c.position)
     previous = ""
     width = len(changes.c)

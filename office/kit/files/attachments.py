@@ -1,8 +1,4 @@
-"""File attachments, which follow the read and write policies of their record.
-
-The record is the row that a file is attached to. A policy is a rule that says which users may read
-or write which rows.
-"""
+"""File attachments, which follow the read and write policies of their record."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -54,7 +50,6 @@ class AttachmentPanel(Struct, frozen=True, kw_only=True):
 
     @staticmethod
     def size(count: int) -> str:
-        """Format a number of bytes as whole megabytes or kilobytes."""
         return f"{round(count / 2**20)} MB" if count >= 2**20 else f"{max(1, count >> 10)} KB"
 
 
@@ -70,7 +65,6 @@ class Attachments(Struct, frozen=True):
     takes: ColumnElement[bool] | None = None  # limits which rows accept new files
 
     def pages(self) -> list[Page]:
-        """Return the routes that upload, download, remove and restore a row's files."""
         path = f"{self.path}/{{id}}/files"
         return [
             Page(path, self.write.allowed, post=self._start_upload),
@@ -106,13 +100,11 @@ class Attachments(Struct, frozen=True):
         )
 
     def _accepts_files(self, request: PageRequest, id: object) -> bool:
-        """Return whether a row meets the condition `takes`, if there is one."""
         if self.takes is None:
             return True
         return bool(request.db.scalar(select(self.takes).where(primary_key_of(self.table) == id)))
 
     def _start_upload(self, request: PageRequest) -> Response:
-        """Begin an upload to the URL's row, if the user may write it and it takes files."""
         id = self._get_record_id(request, self.write)
         if not self._accepts_files(request, id):
             raise NotFound
@@ -158,7 +150,6 @@ def read_ticks(request: PageRequest) -> list[str]:
 def pending_uploads(
     request: PageRequest, action: str
 ) -> tuple[list[StoredUpload], list[JobSummary]]:
-    """Return the user's incomplete uploads to a page, and the unfinished jobs of complete ones."""
     conditions = uploads.c.owner == request.session.person, uploads.c.page == action
     pending = select(jobs).where(
         *conditions, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE
@@ -170,7 +161,6 @@ def pending_uploads(
 
 
 def attach(tx: Change, table: str, id: object, digest: str, name: str) -> None:
-    """Attach a stored file to a row, unless it is already attached under this name."""
     query = select(attachments.c.file, attachments.c.name).filter_by(removed_at=None)
     existing = tx.connection.execute(query.where(_attached_to(table, id))).all()
     if (digest, name) in map(tuple, existing):
@@ -193,7 +183,6 @@ def attachment_history(connection: Connection, table: Table, id: object) -> list
 
 
 def attach_upload(tx: Change, file: ReceivedFile) -> Outcome:
-    """Attach a received file to the row on whose page its upload began."""
     attach(tx, file.args["table"], file.args["id"], file.digest, file.name)
     row = {"table": file.args["table"], "row": file.args["id"]}
     return Outcome("files.attached", row, link=file.args["page"])

@@ -36,7 +36,6 @@ def nearest_existing(folder: Path) -> Path:
 
 
 def is_writable(root: Path) -> bool:
-    """Return whether this process may write in a folder, or could create it."""
     folder = nearest_existing(root)
     return folder.is_dir() and os.access(folder, os.R_OK | os.W_OK | os.X_OK)
 

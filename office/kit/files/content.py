@@ -45,7 +45,6 @@ def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) 
 
 
 def inspect_file(content: IO[bytes], now: int) -> FileInfo:
-    """Read a file to find its digest, size and type."""
     content.seek(0)
     digest = hash_chunks(iter(partial(content.read, CHUNK_SIZE), b""))
     return FileInfo(digest, content.seek(0, SEEK_END), detect_type(content), now)
@@ -65,7 +64,6 @@ def register_files(connection: Connection, infos: Iterable[FileInfo]) -> None:
 
 
 def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
-    """Write a file's content to the store under its digest."""
     content.seek(0)
     with store_errors():
         open_store(settings).put(storage_key(digest), content)  # overwriting repairs a damaged copy
@@ -103,7 +101,6 @@ def is_intact(store: Store, digest: str) -> bool:
 
 
 def hash_chunks(chunks: Iterable[bytes]) -> str:
-    """Return the SHA-256 of the joined chunks, in hexadecimal."""
     digest = hashlib.sha256()
     for chunk in chunks:
         digest.update(chunk)

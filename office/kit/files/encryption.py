@@ -23,7 +23,6 @@ def key_for(settings: Settings, purpose: str) -> Key:
 
 
 def encrypt_file(key: Key, content: IO[bytes]) -> Iterator[bytes]:
-    """Return a header and then the file's chunks, each encrypted by itself."""
     content.seek(0)
     return chain([HEADER], map(key.seal, iter(partial(content.read, CHUNK_SIZE), b"")))
 

@@ -60,7 +60,6 @@ def with_extension(name: str, type: str) -> str:
 
 
 def _package_type(content: IO[bytes]) -> str:
-    """Return the type of a ZIP file: `docx`, `xlsx`, `pptx`, or else `zip`."""
     with ZipFile(content) as package:
         members = set(package.namelist())
         usual = next((name for name, member in _MEMBERS.items() if member in members), "")
@@ -71,7 +70,6 @@ def _package_type(content: IO[bytes]) -> str:
 
 
 def _compound_type(content: IO[bytes]) -> str:
-    """Return the type of an OLE compound file, such as `doc`, or "" if it is unknown."""
     from olefile import OleFileIO
 
     content.seek(0)

@@ -41,7 +41,6 @@ def is_used(besides: str = "") -> ColumnElement[bool]:
 
 
 def is_needed() -> ColumnElement[bool]:
-    """Return the condition that the file's content must be in the store."""
     return is_used(besides=NOT_BACKED_UP) & files.c.erased.is_(None)
 
 
@@ -83,7 +82,6 @@ def check(job: Job) -> Outcome:
 
 
 def _mark_used(job: Job) -> None:
-    """Set `used_at` to now for every file that a row points to."""
     with job.office.connect() as connection:
         used = connection.scalars(select(files.c.digest).where(is_used()).order_by(files.c.digest))
         chunks = list(chunked(used))
@@ -96,7 +94,6 @@ def _mark_used(job: Job) -> None:
 
 
 def _remove_uploads(job: Job) -> None:
-    """Delete expired uploads, and the stored parts that belong to no upload."""
     store = open_store(job.settings)
     with write(job.office) as connection:
         connection.execute(
@@ -111,7 +108,6 @@ def _remove_uploads(job: Job) -> None:
 
 
 def _remove_attachments(job: Job) -> None:
-    """Delete attachments that were removed, or whose record was deleted, long enough ago."""
     before, tables = job.now - UNUSED_RETENTION, load_metadata().tables
     with job.office.connect() as connection:
         names = set(connection.scalars(select(attachments.c.table_name).distinct()))
@@ -126,7 +122,6 @@ def _remove_attachments(job: Job) -> None:
 
 
 def _is_orphan(table: Table) -> ColumnElement[bool]:
-    """Return the condition that an attachment's row of this table has been deleted."""
     ids = select(cast(rows.primary_key_of(table), Text))
     return (attachments.c.table_name == table.name) & attachments.c.row_id.not_in(ids)
 
@@ -148,7 +143,6 @@ def _delete_expired(tx: Change, unused: Select[Any]) -> None:
 
 
 def _remove_unused(job: Job) -> int:
-    """Delete the files that have long been unused, and return how many were found."""
     store = open_store(job.settings)
     unused = ~is_used() & (files.c.used_at < job.now - UNUSED_RETENTION)
     with job.office.connect() as connection:

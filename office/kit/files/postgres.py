@@ -61,14 +61,12 @@ class DatabaseStore:
             connection.execute(chunks.delete().filter_by(key=key))
 
     def older(self, folder: str, timestamp: float) -> Iterator[str]:
-        """Return the keys in a folder that were written before this Unix time."""
         condition = chunks.c.key.startswith(f"{folder}/") & (chunks.c.written_at < timestamp)
         with self._transaction() as connection:
             return iter(connection.scalars(select(chunks.c.key).where(condition).distinct()).all())
 
     @contextmanager
     def _transaction(self) -> Iterator[Connection]:
-        """Yield a connection in a transaction, and turn database errors into `OSError`."""
         try:
             # A commit would wait for ever for a standby that is gone.
             with (

@@ -80,7 +80,6 @@ class BucketStore:
             self._client.delete(key)
 
     def older(self, folder: str, timestamp: float) -> Iterator[str]:
-        """Yield the keys in a folder that were written before this Unix time."""
         with _os_errors(FileNotFoundError):
             for batch in self._client.list(folder):
                 yield from (
@@ -90,7 +89,6 @@ class BucketStore:
 
 @contextmanager
 def _os_errors(*extra_types: type[Exception]) -> Iterator[None]:
-    """Turn the S3 client's errors, and those of `extra_types`, into `BucketUnavailable`."""
     error_types: tuple[type[Exception], ...] = (BaseError, *extra_types)
     try:
         yield

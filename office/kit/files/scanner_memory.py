@@ -2,8 +2,6 @@
 
 The note is a file beside the data, which no backup holds. Processes with folders of their own read
 each other's notes, and the newest counts.
-
-A province's server hosts many councils, which share a note in its top folder.
 """
 
 import time
@@ -20,15 +18,12 @@ MACHINE_ID = Path("/etc/machine-id")
 
 
 class Note(Struct, frozen=True):
-    """The content of a note file: whether a scanner was installed on a machine at some time."""
-
     is_installed: bool
     at: int = 0  # nanoseconds
     machine: str = ""  # a data folder may be copied to another
 
 
 def is_expected(settings: Settings) -> bool:
-    """Return whether a scanner was seen on this machine, and not recorded as removed since."""
     return _newest(settings).is_installed
 
 
@@ -50,7 +45,6 @@ def _write(settings: Settings, folder: Path, *, is_installed: bool) -> None:
 
 
 def _newest(settings: Settings) -> Note:
-    """Return the newest note about this machine, from all folders that may hold one."""
     data = settings.data_dir.absolute()
     files = {data / FILE}
     if settings.database_url:  # a cluster's hubs and portal have their folders side by side
@@ -63,7 +57,6 @@ def _newest(settings: Settings) -> Note:
 
 
 def _read(file: Path) -> Note | None:
-    """Return the note in a file, or None if there is no such file."""
     try:
         return json.decode(file.read_bytes(), type=Note)
     except FileNotFoundError, NotADirectoryError:

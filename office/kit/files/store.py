@@ -35,7 +35,6 @@ class Store(Protocol):
 
 
 def open_store(settings: Settings) -> Store:
-    """Return the configured store."""
     if settings.database_url and not (settings.s3_bucket or settings.files_at):
         from office.kit.files.postgres import DatabaseStore
 
@@ -49,7 +48,6 @@ def open_store(settings: Settings) -> Store:
 
 
 def storage_key(digest: str) -> str:
-    """Return the key under which the store holds the file with this digest."""
     return f"{digest[:2]}/{digest}"
 
 

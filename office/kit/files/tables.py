@@ -26,8 +26,6 @@ files = Table(
 
 
 class StoredFile(Record, frozen=True):
-    """What is known about a file in the store."""
-
     stored_in = files
 
     digest: str
@@ -107,8 +105,6 @@ class StoredAttachment(Record, frozen=True):
 
 
 class AttachedFile(StoredAttachment, frozen=True):
-    """An attachment joined with what is known about its file."""
-
     digest: str
     size: int
     type: str

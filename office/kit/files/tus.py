@@ -27,7 +27,6 @@ _writers = ThreadPoolExecutor(4, "upload")
 
 
 async def tus_endpoint(request: Request) -> Response:
-    """Answer a tus request for the upload in the URL."""
     page_request = build_request(request)
     try:
         response = await _dispatch(page_request, request)
@@ -50,14 +49,12 @@ async def _dispatch(page_request: PageRequest, request: Request) -> Response:
 
 
 def _head(request: PageRequest) -> Response:
-    """Report the upload's size, and how many bytes of it have arrived."""
     upload = get_upload(request)
     headers = {"upload-offset": str(upload.received), "upload-length": str(upload.size)}
     return Response(headers=headers)
 
 
 def _delete(request: PageRequest) -> Response:
-    """Cancel the upload."""
     upload = get_upload(request)
     with write(request.site.office) as connection:  # the clean-up job deletes its parts
         connection.execute(uploads.delete().filter_by(id=upload.id))
@@ -65,7 +62,6 @@ def _delete(request: PageRequest) -> Response:
 
 
 async def _patch(page_request: PageRequest, request: Request) -> Response:
-    """Append the request's body to the upload, and report the new offset."""
     if request.headers.get("content-type") != "application/offset+octet-stream":
         return Response(None, 415)
     header = request.headers.get("upload-offset", "")

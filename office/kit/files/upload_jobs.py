@@ -1,7 +1,4 @@
-"""The job that assembles an upload's parts, stores the file and passes it to its handler.
-
-A change is a transaction that is recorded in the change log.
-"""
+"""The job that assembles an upload's parts, stores the file and passes it to its handler."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -30,8 +27,6 @@ from office.kit.jobs.args import UploadArgs
 
 
 class ReceivedFile(Struct, frozen=True):
-    """A completed upload, with the `args` given to `start_upload`."""
-
     digest: str
     name: str
     type: str
@@ -65,7 +60,6 @@ def _receive(
     then: UploadSequel | None,
     job: Job[UploadArgs],
 ) -> Outcome | None:
-    """Check and store a completed upload, then call `keep` and `then` with it."""
     with job.office.connect() as connection:
         upload = fetch_first(
             connection, StoredUpload, select(uploads).filter_by(id=job.args.upload)
@@ -96,7 +90,6 @@ def _receive(
 
 
 def delete_parts(job: Job, upload: StoredUpload) -> None:
-    """Delete an upload's parts from the store, ignoring errors."""
     with suppress(OSError):  # the clean-up job deletes any that remain
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
@@ -113,7 +106,6 @@ def _save(job: Job, upload: StoredUpload, content: IO[bytes]) -> str:
 
 
 def _decrypt_part(job: Job, upload: StoredUpload, part: Iterator[bytes]) -> Iterator[bytes]:
-    """Return the chunks of one part, decrypted if the upload is an encrypted one."""
     if SEALED not in upload.args:
         return part
     try:

@@ -67,7 +67,6 @@ def start_upload(
 
 
 def error_response(request: PageRequest, error: UserError) -> Response:
-    """Return the translated error as plain text, for the upload script to display."""
     message = text(request.user.language, error.reason, **error.values)
     return PlainTextResponse(message, ERROR_STATUS.get(error.reason, 400))
 
@@ -112,7 +111,6 @@ def append(request: PageRequest, offset: int, content: bytes) -> int:
 
 
 def part_key(upload: str, part: str) -> str:
-    """Return the key under which the store holds one part of an upload."""
     return f"{PARTS}/{upload}-{part}"
 
 
@@ -141,7 +139,6 @@ def _insert(connection: Connection, request: PageRequest, values: dict[str, Any]
 
 
 def _require_space(settings: Settings, size: int) -> None:
-    """Refuse `size` more bytes if they exceed the quota or would fill the disk."""
     require_quota(settings, size)
     if not settings.s3_bucket:
         with store_errors():

@@ -61,7 +61,6 @@ def is_scanner_gone(settings: Settings) -> bool:
 
 
 def scanner_works(settings: Settings) -> bool:
-    """Return whether there is a scanner, and it passes a harmless file just now."""
     address = scanner_socket(settings)
     return bool(address) and _verdict(address, BytesIO(b"ok"), CITIZEN_SECONDS) == CLEAN
 
@@ -126,7 +125,6 @@ def _verdict(address: str, file: IO[bytes], seconds: float) -> str:
 
 
 def _send(address: str, file: IO[bytes], seconds: float) -> str:
-    """Stream a file to the scanner's socket, and return its answer."""
     with socket.socket(socket.AF_UNIX) as line:
         line.settimeout(seconds)
         line.connect(address)

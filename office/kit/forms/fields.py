@@ -1,8 +1,4 @@
-"""Field types. Each parses text from a form or from a cell of an imported file.
-
-A catalogue key names a text in the translation files. A suggestion is a corrected value that the
-page offers beside an error.
-"""
+"""Field types. Each parses text from a form or from a cell of an imported file."""
 
 import re
 from calendar import monthrange

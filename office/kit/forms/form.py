@@ -62,7 +62,6 @@ class Form(wtforms.Form):
         return self._sent.get(f"was:{field.name}", stored) if unparsed else stored
 
     def _merge(self, field: Field) -> None:
-        """Merge a submitted field with its stored value, or report that both have changed."""
         if isinstance(field, CheckboxesField):
             ticked = merged_ticks(self._sent, field.name, field.data, field.object_data or ())
             field.data = tuple(sorted(ticked))

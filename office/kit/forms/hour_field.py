@@ -5,8 +5,6 @@ from office.kit.tabular.cells import as_time
 
 
 class HourField(Field):
-    """A time of day. It accepts `7h30` and `7:30`, and stores `07:30`."""
-
     placeholder, width = "07:30", 1
 
     def parse(self, raw_value: str) -> str:

@@ -1,7 +1,4 @@
-"""Wraps every POST handler, so that no form loses text, overwrites a colleague or acts twice.
-
-A refusal is a `UserError`: a message that tells the user why nothing was saved.
-"""
+"""Wraps every POST handler, so that no form loses text, overwrites a colleague or acts twice."""
 
 import re
 from functools import partial
@@ -27,8 +24,6 @@ _OWN_CONFLICT_CHECK = re.compile("seen|version|was:.*")
 
 
 class FormMetadata(msgspec.Struct, frozen=True):
-    """What `safe-forms.ts` adds to a form."""
-
     id: str
     opened: Annotated[int, msgspec.Meta(ge=0, le=2**62)]
     typed: list[str]  # the names of the fields that the user has changed
@@ -57,7 +52,6 @@ def handle_safely(handler: Handler, request: PageRequest) -> Response:
 
 
 def _normalize(request: PageRequest) -> PageRequest:
-    """Return the request with its texts normalized, except passwords, and without `SENDING`."""
     lists = {
         name: values if _SECRET.search(name) else [normalized(value) for value in values]
         for name, values in request.form_lists.items()
@@ -102,7 +96,6 @@ def _has_files(request: PageRequest) -> bool:
 
 
 def _offer_again(request: PageRequest, template: str, page: str, **values: object) -> Response:
-    """Show a page from which the user can send the same form again."""
     return render(
         request,
         template,

@@ -1,8 +1,7 @@
 """The types for handing over what a person holds when they leave.
 
 A holding is a kind of thing that is assigned to a person, such as tasks, permits or devices. Each
-feature package declares its own in `HOLDINGS`. A departure is the loss of an account, a role
-or a post; a post is a position in a unit, such as a committee or a department.
+feature package declares its own in `HOLDINGS`.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -44,7 +43,6 @@ class Departure(Struct, frozen=True, kw_only=True):
 
     @property
     def at(self) -> int:
-        """The request's time of day on `day`, as a timestamp."""
         return self.request.now + (self.day - self.request.today).days * DAY
 
     @property
@@ -63,7 +61,6 @@ class Departure(Struct, frozen=True, kw_only=True):
 
     @property
     def left_units(self) -> set[int]:
-        """The units in which the person had a post and keeps none."""
         return {post.unit for post in self.before.posts} - {post.unit for post in self.after.posts}
 
     @property
@@ -76,13 +73,11 @@ class Departure(Struct, frozen=True, kw_only=True):
         return bool(roles & (self.after.roles | {post.role for post in self.after.posts}))
 
     def able(self, policy: Policy, row: object = None) -> tuple[str, ...]:
-        """Return the colleagues whom a policy gives access to a row."""
         return tuple(
             person for person, colleague in self.colleagues.items() if may(colleague, policy, row)
         )
 
     def members(self, unit: int | None) -> tuple[str, ...]:
-        """Return the colleagues who hold a post in a unit."""
         return tuple(
             person
             for person, colleague in self.colleagues.items()
@@ -100,8 +95,6 @@ class Departure(Struct, frozen=True, kw_only=True):
 
 
 class Held(Struct, frozen=True, kw_only=True):
-    """One thing that somebody holds."""
-
     id: str
     title: str  # in the user's language, and with nothing that the user may not read
     lost: bool  # its holder cannot keep it after the departure

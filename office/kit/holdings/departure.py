@@ -1,8 +1,4 @@
-"""Describes a departure: the loss of somebody's account, role, post or mandate.
-
-A post is a position in a unit, such as a committee or a department. The result says which roles and
-posts the person had, which remain, and which colleagues could take over their work.
-"""
+"""Describes a departure: the loss of somebody's account, role, post or mandate."""
 
 from collections import defaultdict
 from datetime import date
@@ -87,13 +83,11 @@ def departure_of(
 
 
 def _without_mandate(delegate: Actor) -> Actor:
-    """Return a delegate with only the roles and posts that outlast a mandate."""
     posts = tuple(held for held in delegate.posts if held.role not in COMMITTEES | GROUPS)
     return Actor(delegate.person, delegate.roles - WITHHELD, posts)
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:
-    """Return everybody's posts that are in force on a day, by person."""
     query = select(post, unit.c.kind, unit.c.name).join_from(post, unit).where(post_in_force(day))
     posts = defaultdict(list)
     for row in connection.execute(query.order_by(post.c.id)):

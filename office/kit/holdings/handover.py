@@ -2,10 +2,6 @@
 
 A form with the field `review` is interrupted by that page, and sent again with the choices.
 Without the field, the defaults apply at once.
-
-The leaver is a person who loses an account, a role or a post, as a `Departure` describes. A holding
-is a kind of thing that is assigned to people, such as tasks or permits, and a thing (`Held`) is one
-of that kind. A choice is to keep it, to end it, or to give it to a colleague.
 """
 
 from collections.abc import Iterator, Sequence
@@ -35,8 +31,6 @@ END, KEEP, TO = "end", "keep", "to:"
 
 
 class ChoiceLine(NamedTuple):
-    """A line of the review page: things of one kind that share one form field and its options."""
-
     field: str
     things: Sequence[Held]
     options: dict[str, str]
@@ -44,8 +38,6 @@ class ChoiceLine(NamedTuple):
 
 
 class HoldingLines(NamedTuple):
-    """The lines of the review page for one kind of holding."""
-
     holding: Holding
     lines: list[ChoiceLine]
 
@@ -147,7 +139,6 @@ def list_work(connection: Connection, departure: Departure, *, propose: bool) ->
 
 
 def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> ChoiceLine:
-    """Return a line with a field that names its person, and with the option to decide later."""
     request, field = departure.request, f"{line.field}@{departure.person}"
     options = {KEEP: text(request.user.language, "holdings.later")} | line.options
     chosen = request.form.get(field, "")
@@ -157,13 +148,11 @@ def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> C
 
 
 def is_answered(request: PageRequest, listings: Sequence[HoldingLines]) -> bool:
-    """Return whether the form has a choice that is still offered for every line."""
     lines = (line for listing in listings for line in listing.lines)
     return all(request.form.get(line.field) in line.options for line in lines)
 
 
 def choices_of(listings: Sequence[HoldingLines]) -> dict[str, str]:
-    """Return the chosen options as the fields of one person's form."""
     return {
         _fields(holding, thing)[0]: line.chosen
         for holding, lines in listings
@@ -204,7 +193,6 @@ def end_access(tx: Change, departure: Departure) -> None:
 
 
 def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everything: bool) -> None:
-    """End the person's things of these kinds."""
     for holding in kinds:
         if holding.end:
             for thing in _find(tx.connection, departure, holding, everything):
@@ -214,7 +202,6 @@ def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everythi
 def list_holdings(
     connection: Connection, departure: Departure, *, everything: bool = False
 ) -> list[HoldingLines]:
-    """Return what the person cannot keep, or everything that they hold."""
     return [
         HoldingLines(holding, list(_lines(departure, holding, things)))
         for holding in holdings()
@@ -225,7 +212,6 @@ def list_holdings(
 def render_listings(
     departure: Departure, listings: list[HoldingLines], error: UserError | None = None
 ) -> Response:
-    """Show the review page, which sends the original form again with the choices added."""
     request = departure.request
     dropped = ("token", "ask", "workspace", REVIEW, REVIEWED)
     return render(
@@ -245,7 +231,6 @@ def render_listings(
 
 
 def _can_act(holding: Holding) -> bool:
-    """Return whether things of this kind can be handed over or ended."""
     return bool(holding.hand_over or holding.end)
 
 
@@ -265,7 +250,6 @@ def _keeps_for_now(departure: Departure) -> bool:
 def _find(
     connection: Connection, departure: Departure, holding: Holding, everything: bool
 ) -> list[Held]:
-    """Return the things of one kind that the person loses, or with `everything` all they hold."""
     if departure.work_only and holding.is_access and not everything:
         return []
     return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
@@ -283,13 +267,11 @@ def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> It
 
 
 def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
-    """Return the name of a thing's own field, and of the one that it shares in a long list."""
     alike = fingerprint_of((thing.lost, list(thing.receivers), thing.heir, thing.otherwise))
     return f"{CHOICE}{holding.label}:{thing.id}", f"{CHOICE}{holding.label}:all:{alike}"
 
 
 def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, str]:
-    """Return the labels of the choices for a thing: keep it, end it, or hand it to somebody."""
     t = partial(text, departure.request.user.language)
     options = {}
     if not thing.lost or _keeps_for_now(departure):

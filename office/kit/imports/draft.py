@@ -1,9 +1,4 @@
-"""The draft of an import: an uploaded file whose rows the user is still reviewing.
-
-The review lists the rows as they were read, and the questions to the user about unclear cells. The
-decisions are the user's answers and corrections. A row's `why` is the reason for which it is left
-out, or empty.
-"""
+"""The draft of an import: an uploaded file whose rows the user is still reviewing."""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
@@ -57,17 +52,14 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def faulty(self) -> list[SeenRow]:
-        """The rows that are neither valid nor left out."""
         return [row for row in self.review.rows if not row.why and row.id not in self.records]
 
     @property
     def doubles(self) -> int:
-        """The number of rows that are left out as duplicates."""
         return sum(row.why.endswith(DUPLICATE) for row in self.review.rows)
 
     @property
     def left_out(self) -> list[tuple[str, int]]:
-        """The key of each reason to leave rows out, with their number, most rows first."""
         counts = Counter(row.why for row in self.review.rows if row.why)
         for table in self.review.tables:
             if table.why and table.count:
@@ -76,7 +68,6 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def unfinished(self) -> bool:
-        """Whether any error remains to be corrected."""
         return any(problem.severity is Severity.ERROR for problem in self.problems)
 
     @property
@@ -88,7 +79,6 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
         return bool(settled) and not has_work and asked <= {"", *settled}
 
     def faults(self, fields: Sequence[str], language: str) -> list[list[str]]:
-        """Return the cells of each invalid row, followed by its error messages."""
         messages = defaultdict(list)
         for problem in self.problems:
             messages[problem.at].append(f"{problem.column}: {format_problem(problem, language)}")
@@ -98,7 +88,6 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
         ]
 
     def without(self, stored: frozenset[str]) -> ImportDraft:
-        """Return the draft without the rows that have been stored."""
         review = replace(
             self.review,
             rows=tuple(row for row in self.review.rows if row.id not in stored),

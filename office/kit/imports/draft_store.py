@@ -1,7 +1,4 @@
-"""Store import drafts. Each belongs to its user until it is imported or discarded.
-
-A draft is an uploaded file whose rows the user is still reviewing.
-"""
+"""Store import drafts. Each belongs to its user until it is imported or discarded."""
 
 import zlib
 from collections.abc import Sequence
@@ -28,7 +25,6 @@ def _owned(kind: str, owner: str) -> ColumnElement[bool]:
 
 @cached_sql
 def _names(owned: ColumnElement[bool]) -> Select[int, str]:
-    """Select the id and file name of the drafts that still have something to import or decide."""
     return (
         select(drafts.c.id, drafts.c.name).where(owned, ~drafts.c.nothing_new).order_by(drafts.c.id)
     )
@@ -54,7 +50,6 @@ class DraftStore:
         return self._is_owned & drafts.c.id.in_(self._requested)
 
     def waiting(self) -> Sequence[RowMapping]:
-        """Return the drafts that have something left to import or to decide."""
         return self._connection.execute(_names(self._is_owned)).mappings().all()
 
     def add(self, draft: ImportDraft) -> int:
@@ -91,7 +86,6 @@ class DraftStore:
         self._connection.execute(drafts.delete().where(self._is_requested))
 
     def _sealed(self, packed: bytes) -> bytes:
-        """Encrypt a packed draft, if this store has a key."""
         return self._key.seal(packed) if self._key else packed
 
     def _unsealed(self, stored: bytes) -> bytes:

@@ -1,10 +1,4 @@
-"""The import pages: upload a file, review it, and store its valid rows.
-
-A draft is an uploaded file under review, and its records are its valid rows. The decisions are the
-user's answers and corrections. A layout is a saved assignment of columns to fields, for files with
-the same headings. An identity is the hash by which a duplicate row is recognized. A slice is the
-feature package that owns the list.
-"""
+"""The import pages: upload a file, review it, and store its valid rows."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -128,7 +122,6 @@ class Importer:
         return DraftStore(connection, request, self._draft_key).waiting()
 
     def today(self, request: PageRequest) -> Iterator[Todo]:
-        """Yield one todo for the user's unfinished imports, linking to the newest."""
         drafts = self.waiting(request.db, request)
         if drafts:
             t = partial(text, request.user.language)
@@ -140,7 +133,6 @@ class Importer:
             )
 
     def _index(self, request: PageRequest, error: UserError | None = None) -> Response:
-        """Show the upload form with unfinished and recent imports, or send the empty template."""
         if "template" in request.query:
             return self._download_workbook(request, None)
         drafts = self.waiting(request.db, request)
@@ -150,7 +142,6 @@ class Importer:
         return render(request, "imports/front.html", importer=self, refusal=error, **context)
 
     def _upload(self, request: PageRequest) -> Response:
-        """Read the uploaded file into a draft and redirect to its preview, or start an undo."""
         if "undo" in request.form:
             return self._start_undo(request)
         try:
@@ -165,7 +156,6 @@ class Importer:
         return request.redirect(url if draft.review.rows else f"{url}?tab=columns")
 
     def _start_undo(self, request: PageRequest) -> Response:
-        """Undo the earlier import that the form names."""
         with change(request.site.office, request.acting_user, request.now) as tx:
             changes = undoable_changes(tx.connection, request.form["undo"], request.session.person)
             self._bulk.start(tx, request, "undo", changes, size=1)
@@ -209,7 +199,6 @@ class Importer:
         return render(request, "imports/preview.html", importer=self, **context)
 
     def _submit(self, request: PageRequest) -> Response:
-        """Save the user's corrections, then handle the button that was pressed."""
         if is_resubmission(request.db, request):
             return request.redirect(f"{self.path}?done={submission_key(request)}")
         stored = self._drafts(request.db, request).load()
@@ -273,7 +262,6 @@ class Importer:
         return response
 
     def to_store(self, request: PageRequest, draft: ImportDraft) -> list[ImportRecord]:
-        """Return the records to pass to `add_all`, in this request or in a job."""
         return list(draft.records.values())
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
@@ -291,7 +279,6 @@ class Importer:
         return decode(self.table, values)
 
     def _read_again(self, request: PageRequest, draft: ImportDraft) -> ImportDraft:
-        """Parse a draft again with its current decisions, and save it."""
         draft = replace(draft, stale=True)
         try:
             draft = replace(self._read(request, draft), stale=False)
@@ -331,7 +318,6 @@ class Importer:
             raise UserError("parts.unread", value=message) from None
 
     def _download_workbook(self, request: PageRequest, draft: ImportDraft | None) -> Response:
-        """Respond with an XLSX template, filled with the draft's invalid rows if there is one."""
         language = request.user.language
         labels = self._labels(request.user.language)
         title = labels.tables[ROWS]
@@ -344,7 +330,6 @@ class Importer:
         return download(request, make_file(build_workbook, title, headings, rows), f"{title}.xlsx")
 
     def _labels(self, language: str) -> Labels:
-        """Return what the preview calls the table, its fields and their choices."""
         fields = self.form(language).fields
         choice_fields = (field for field in fields.values() if isinstance(field, ChoiceField))
         return Labels(
@@ -358,7 +343,6 @@ class Importer:
 
     @cached_property
     def _schema(self) -> schema.Schema:
-        """The description of the file's table, derived from the form's fields."""
         fields = self.form(LANGUAGES[0]).fields
         columns = {
             name: (*_translations(fields[name].key), *self.headings.get(name, ()))
@@ -387,14 +371,12 @@ class Importer:
 
     @property
     def _bulk(self) -> Bulk:
-        """The actions that add and undo rows in batches, in a job if there are many."""
         return Bulk(
             f"{self.name}.importing", self.path, {"add": self.add_all, "undo": self._undo_batch}
         )
 
     @property
     def _identity(self) -> Any:
-        """The function that computes a row's duplicate key from its values."""
         return self.table.c.identity.info["derive"]
 
     def _select_identities(self, actor: Actor) -> Select[Any]:
@@ -409,7 +391,6 @@ def _translations(key: str) -> tuple[str, ...]:
 
 
 def _choice_pattern(field: ChoiceField) -> str:
-    """Return a pattern that matches any of a field's choices, in any language."""
     labels = (
         canonical_words(label) for key in field.choices.values() for label in _translations(key)
     )
@@ -417,7 +398,6 @@ def _choice_pattern(field: ChoiceField) -> str:
 
 
 def _get_uploaded_file(request: PageRequest) -> tuple[str, bytes]:
-    """Return the name and content of the uploaded file, or else of the pasted text."""
     if request.upload and request.upload.name:
         return tidy(request.upload.name[:200]), request.upload.content
     if (pasted := request.form.get("pasted", "")).strip():

@@ -1,10 +1,6 @@
 """Validate a file's rows with a form, so that cells follow the same rules as typed input.
 
 This module runs in a child process.
-
-A block is one table found in the file. A draft is the import under review, with the user's answers
-and corrections. An identity is the hash by which a duplicate is recognized. A row's `why` is the
-reason for which it is left out, and `row.doubt` asks the user whether to keep it.
 """
 
 import re
@@ -76,7 +72,6 @@ class FormReader(Struct, frozen=True, dict=True):
         return parsed.without(draft.stored)
 
     def open(self, content: bytes, name: str) -> Sequence[Grid]:
-        """Return a file's sheets."""
         return open_file(content, name)
 
     def date_fields(self) -> Sequence[str]:
@@ -126,7 +121,6 @@ class FormReader(Struct, frozen=True, dict=True):
 
 
 def reject(row: Row, field: str, language: str, key: str) -> None:
-    """Report an error in a cell, with the message of a catalogue key."""
     message = text(language, key).removesuffix(".")
     row.report("office.import.cell_invalid", field, value=message, suggestion="")
 
@@ -157,7 +151,6 @@ def leave_out_finished(row: Row, field: str, language: str) -> None:
 
 
 def build_columns(form: type[Form]) -> dict[str, tuple[str, ...]]:
-    """Return the headings of a row's number, and of a form's fields in each language."""
     fields = _fields(form, LANGUAGES[0])
     return {"order": ("STT", "TT", "Số TT", "Số thứ tự", "No.")} | {
         name: tuple(text(language, field.key) for language in LANGUAGES)
@@ -227,7 +220,6 @@ class Reader(FormReader, frozen=True, dict=True):
         return {self._folded_identity(values): values for values in self.known.values()}
 
     def _folded_identity(self, values: Mapping[str, Any]) -> str:
-        """Return the identity that the values would have without their diacritics."""
         return self.identity(
             {name: normalize_text(format_value(value)) for name, value in values.items()}
         )
@@ -258,7 +250,6 @@ class Reader(FormReader, frozen=True, dict=True):
 
 
 def _is_about_storing(problem: Problem) -> bool:
-    """Return whether a problem only says how a cell would be stored."""
     return problem.key in UNCLEAR_CELLS or problem.key.endswith("day_assumed")
 
 
@@ -311,7 +302,6 @@ def _cell_text(row: Row, field: Field) -> str:
 
 
 def build_workbook(title: str, headings: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
-    """Return an XLSX file with these headings and rows."""
     from office.kit.export import Export, as_xlsx  # the hub never loads it
 
     return as_xlsx(Export(title, "", headings, rows))

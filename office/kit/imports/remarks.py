@@ -1,7 +1,4 @@
-"""Reads the remark beside an imported row, which may contradict a status of "done".
-
-A block is one table found in the file.
-"""
+"""Reads the remark beside an imported row, which may contradict a status of "done"."""
 
 import re
 
@@ -21,7 +18,6 @@ _NO_LONGER = re.compile(r"kh[ôo]ng (còn|con|tái|tai) \w+", re.IGNORECASE)
 
 
 def read_remarks(block: Block) -> None:
-    """Set each row's `remark` from the table's columns of notes, if it has any."""
     columns = [column for column in block.headings if search_words(_HEADING, block.heading(column))]
     if not columns:
         return
@@ -31,7 +27,6 @@ def read_remarks(block: Block) -> None:
 
 
 def says_unfinished(remark: str) -> bool:
-    """Return whether a remark says that some of the work is still to be done."""
     remark = _NO_LONGER.sub("", remark)
     reading = read_state(remark)
     return bool(

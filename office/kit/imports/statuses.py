@@ -1,8 +1,7 @@
 """Decides an imported row's status from its cell and its headings, or asks the user.
 
-A stage is a general step of work that `read_state` recognizes in free text. Each import maps stages
-to its own statuses. Questions are shown in the import's preview, and the file is read again with
-the answers.
+Each import maps stages to its own statuses. Questions are shown in the import's preview, and the
+file is read again with the answers.
 """
 
 import re
@@ -116,12 +115,10 @@ class Statuses:
         return answer
 
     def _find_heading(self, row: Row) -> Heading | None:
-        """Return the nearest heading that speaks of a state."""
         headings = reversed(row.headings)
         return next((heading for heading in headings if read_state(heading.text).plain_words), None)
 
     def _settle_by_heading(self, row: Row, field: str, heading: Heading, today: date) -> str:
-        """Return the status that a row's heading names, or ask if that is uncertain."""
         status = self.read(heading.text, today, is_heading=True).status
         if not (status and heading.is_certain):
             subject = f"{row.sheet}|{heading.text}"

@@ -1,8 +1,4 @@
-"""Reads what surrounds an imported row: its sheet's name, the headings above, merged cells.
-
-A block is one table found in the file. A marker is the numbering before a heading, such as "II." or
-"a)". A row's key is the cell that names it, and its `why` is the reason for which it is left out.
-"""
+"""Reads what surrounds an imported row: its sheet's name, the headings above, merged cells."""
 
 import re
 from collections.abc import Mapping
@@ -58,7 +54,6 @@ def follow_headings(blocks: list[Block]) -> None:
 
 
 def _begin_section(sections: list[tuple[int, Heading]], line: str) -> list[tuple[int, Heading]]:
-    """Return the sections that are open below a new heading, each with its rank."""
     rank = rank_of(line)
     ranks = [rank for rank, _ in sections]
     if rank in ranks:

@@ -1,7 +1,4 @@
-"""Unfinished imports, and the column layouts remembered from earlier ones.
-
-A layout assigns a file's columns to fields, and is found again by the signature of the headings.
-"""
+"""Unfinished imports, and the column layouts remembered from earlier ones."""
 
 from sqlalchemy import BigInteger, Boolean, Column, Integer, LargeBinary, Table, Text, false
 

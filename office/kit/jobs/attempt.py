@@ -1,8 +1,4 @@
-"""Runs one attempt at a job, renews its lease and records the result.
-
-A lease is a worker's exclusive claim on a job, which expires unless it is renewed. A province's
-server hosts many councils, and a slot is its permission to run one heavy job.
-"""
+"""Runs one attempt at a job, renews its lease and records the result."""
 
 import errno
 import logging
@@ -63,7 +59,6 @@ class Attempt:
         self._progress: dict[str, int] = {}
 
     def run(self) -> None:
-        """Run the job and record its outcome."""
         if self._row.attempts > self._kind.attempts:  # earlier attempts killed their workers
             self._end(State.GIVEN_UP, Outcome("jobs.worker_died"))
             return
@@ -111,7 +106,6 @@ class Attempt:
         self.renew(state=State.WAITING, lease=None, due_at=due_at, outcome=to_builtins(reason))
 
     def _handle_fault(self, fault: Exception) -> None:
-        """Log an unexpected error, and count it as a failed attempt."""
         if is_busy(fault):
             log.warning("job %d (%s) found the database locked", self._row.id, self._kind.name)
         else:
@@ -122,7 +116,6 @@ class Attempt:
         return call_in_workspace(self._row.workspace, self._kind.run, self._job())
 
     def _job(self) -> Job:
-        """Return the context that the kind's function gets."""
         assert self._row.updated_at is not None  # `queue.claim` has set both
         assert self._row.lease is not None
         return Job(
@@ -164,7 +157,6 @@ class Attempt:
                 raise Interrupted
 
     def _end(self, state: State, outcome: Outcome | None) -> None:
-        """Store the job's final state, and notify its owner if it failed or ended unseen."""
         row = self._row
         unseen = row.attempts > 1 or monotonic() - self._started > WATCHED_SECONDS
         should_notify = state != State.DONE or (unseen and not self._kind.quiet)

@@ -28,8 +28,6 @@ _RECENT = (
 
 
 class JobSummary(Struct, frozen=True, kw_only=True):
-    """Context for the macro `job` of `jobs/parts.html`."""
-
     id: int
     title: str
     state: str  # a `State`, or "scheduled" for a periodic job that has never run
@@ -46,7 +44,6 @@ class JobSummary(Struct, frozen=True, kw_only=True):
 
 
 def describe(request: PageRequest, job: StoredJob | Row[*tuple[Any, ...]]) -> JobSummary:
-    """Return what a page shows of a job, in the user's language."""
     language = request.user.language
     outcome = job.outcome
     scheduled = job.periodic and job.state == State.WAITING and job.due_at and not job.attempts
@@ -78,7 +75,6 @@ def _is_gone(request: PageRequest, values: Mapping[str, Any]) -> bool:
 def recent_jobs(
     connection: Connection, request: PageRequest, kinds: Iterable[JobKind], *, session: int = 0
 ) -> list[JobSummary]:
-    """Return the user's active and recently finished jobs of these kinds, or one session's."""
     chosen = {"owner": request.session.person, "kinds": [kind.name for kind in kinds]}
     query = _RECENT.where(jobs.c.args["session"].as_integer() == session) if session else _RECENT
     rows = connection.execute(query, chosen | {"since": request.now - 5 * MINUTE})
@@ -88,7 +84,6 @@ def recent_jobs(
 def notify_owner(
     connection: Connection, job: StoredJob, state: State, language: str, now: int
 ) -> None:
-    """Tell a job's owner that it is done or has been given up."""
     from office.kit.notices import notify  # avoids an import cycle
 
     assert job.owner is not None  # the caller has checked it
@@ -116,7 +111,6 @@ def _translate(language: str, key: str, values: dict[str, Any]) -> str:
 
 
 def _format_time(at: int | None, now: int) -> str:
-    """Return the hour, with the date unless it is today's, or "" without a time."""
     if not at:
         return ""
     then = localtime(at)

@@ -1,8 +1,4 @@
-"""Job kinds, outcomes and the context passed to a job's function.
-
-A province's server hosts many councils. They share a few slots, each of which lets one heavy job
-run. A sleeping council is one whose processes that server has stopped while it is idle.
-"""
+"""Job kinds, outcomes and the context passed to a job's function."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -44,7 +40,6 @@ class JobKind[Args = Any](Struct, frozen=True):
     args: type[Args] | None = None
 
     def load_args(self, stored: dict[str, Any]) -> Args:
-        """Return a job's stored arguments as this kind's record."""
         return convert(stored, self.args) if self.args else cast("Args", None)
 
 

@@ -2,8 +2,7 @@
 
 Each change is one conditional statement, so no lock is needed beyond that of the row.
 
-A worker holds a job by a lease: a random token that expires at `due_at` unless it is renewed. A
-periodic kind of job has a single row, which is reused for every run.
+A worker holds a job by a lease: a random token that expires at `due_at` unless it is renewed.
 """
 
 import secrets
@@ -78,7 +77,6 @@ def _dump_args(kind: JobKind, args: Any) -> dict[str, Any]:
 
 
 def active_args[Args](connection: Connection, kind: JobKind[Args], **columns: object) -> list[Args]:
-    """Return the arguments of a kind's waiting and running jobs that have these column values."""
     query = select(jobs.c.args).filter_by(kind=kind.name, **columns).where(jobs.c.state.in_(ACTIVE))
     return [kind.load_args(stored) for stored in connection.scalars(query)]
 
@@ -143,7 +141,6 @@ def latest_job(connection: Connection, kind: JobKind, **args: object) -> StoredJ
 
 
 def is_due(connection: Connection, kinds: Iterable[str], now: int) -> bool:
-    """Return whether any job of these kinds is due."""
     return connection.scalar(_NEXT_DUE, _parameters(kinds, now)) is not None
 
 
@@ -194,7 +191,6 @@ def cancel(connection: Connection, kind: JobKind, job: StoredJob) -> None:
 def call_stopped(
     connection: Connection, kind: JobKind, job: StoredJob, reason: Outcome | None
 ) -> None:
-    """Call the `stopped` callback of a cancelled or failed job's kind, if it has one."""
     if kind.stopped is None:
         return
     try:

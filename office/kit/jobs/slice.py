@@ -29,24 +29,20 @@ RETENTION = 30 * DAY
 
 
 def user_jobs(request: PageRequest) -> Response:
-    """List the jobs that the user has started."""
     return _render_list(request, "jobs.mine", jobs.c.owner == request.session.person)
 
 
 def server_jobs(request: PageRequest) -> Response:
-    """List periodic jobs, and ownerless jobs that have not succeeded."""
     of_note = jobs.c.periodic.is_not(None) | (jobs.c.state != State.DONE)
     return _render_list(request, "jobs.server", jobs.c.owner.is_(None) & of_note)
 
 
 def count_failed(request: PageRequest) -> int:
-    """Count the failed jobs that have no owner, for the menu."""
     failed = jobs.c.owner.is_(None), jobs.c.state.in_((State.GIVEN_UP, State.REFUSED))
     return request.db.execute(select(func.count()).where(*failed)).scalar_one()
 
 
 def todos(request: PageRequest) -> list[Todo]:
-    """Return the user's active, failed and held jobs for the home page."""
     query = select(jobs).filter_by(owner=request.session.person).order_by(jobs.c.id.desc()).limit(5)
     is_open = jobs.c.state.in_((*ACTIVE, State.GIVEN_UP))
     is_open |= jobs.c.outcome["key"].as_string() == HELD
@@ -66,7 +62,6 @@ def _render_list(request: PageRequest, title_key: str, condition: ColumnElement[
 
 
 def update_job(request: PageRequest) -> Response:
-    """Cancel, resume or dismiss a job, or answer for the upload that it holds."""
     number = int(request.path["job"]) if re.fullmatch(r"\d{1,9}", request.path["job"]) else 0
     with write(request.site.office) as connection:
         job = fetch_first(connection, StoredJob, select(jobs).filter_by(id=number))
@@ -91,7 +86,6 @@ def update_job(request: PageRequest) -> Response:
 
 
 def _dismiss(connection: Connection, job: StoredJob) -> None:
-    """Delete a job that has ended, and give up the file that it made."""
     deleted = connection.execute(jobs.delete().filter_by(id=job.id, due_at=None)).rowcount
     if deleted and job.outcome and job.outcome.get("is_file"):
         made = files.update().filter_by(digest=job.outcome["values"].get("digest"))

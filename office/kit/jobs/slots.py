@@ -3,8 +3,6 @@
 A client sends its council's name as one line. The server answers `GRANTED` when it is its turn, and
 later `WANTED` if another council waits. Closing the connection frees the slot. The server may be of
 another release, so this is a stable format.
-
-A province's server hosts many councils. A slot is its permission to run one heavy job.
 """
 
 import socket
@@ -21,8 +19,6 @@ TURN_SECONDS = 20.0  # a job that gives way sooner would spend its turns on star
 
 
 class Slot:
-    """A slot that this process holds."""
-
     def __init__(self, connection: socket.socket) -> None:
         connection.setblocking(False)
         self._connection = connection

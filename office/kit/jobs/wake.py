@@ -4,8 +4,7 @@ Starting a worker costs far more than all its checks. So a council wakes only wh
 can bring work: at midnight, when deadlines pass and reminders are written, and at the hour of the
 morning's mail. Every wake runs every frequent job. A kind that can't wait has a `next_run`.
 
-A province's server hosts many councils, and stops the idle ones: they sleep. A frequent job is a
-periodic one that runs more than once a day.
+A frequent job is a periodic one that runs more than once a day.
 """
 
 from collections.abc import Iterator, Mapping
@@ -62,7 +61,6 @@ def next_wake(office: Engine, settings: Settings, now: int) -> int:
 
 
 def next_needed(office: Engine, settings: Settings, kinds: Kinds, now: int) -> int | None:
-    """Return the earliest time that any kind's `next_run` asks for."""
     profile, current = load_profile(office), current_settings(office, settings)
     used = {name: kind for name, kind in kinds.items() if kind.module not in profile.modules_off}
     with office.connect() as connection:
@@ -84,7 +82,6 @@ def bring_forward(connection: Connection, kinds: Kinds, now: int) -> None:
 def _needed_times(
     connection: Connection, settings: Settings, kinds: Kinds, now: int
 ) -> Iterator[int]:
-    """Yield the time that each kind's `next_run` asks for, with a pause after a recent try."""
     for row in _periodic_rows(connection, kinds):
         next_run = kinds[row.kind].next_run
         if next_run and (at := next_run(connection, settings, now)) is not None:
@@ -93,14 +90,12 @@ def _needed_times(
 
 
 def _periodic_rows(connection: Connection, kinds: Kinds) -> list[PeriodicJob]:
-    """Return the scheduled rows of the periodic ones among these kinds."""
     names = [name for name, kind in kinds.items() if kind.every]
     query = select(jobs).where(jobs.c.periodic.in_(names), jobs.c.due_at >= 0)
     return fetch_all(connection, PeriodicJob, query)
 
 
 def _is_frequent(kind: JobKind) -> bool:
-    """Return whether a kind runs more often than once a day."""
     return kind.every is not None and kind.every < timedelta(days=1)
 
 
@@ -117,6 +112,5 @@ def _awaits_turn(kind: JobKind, row: PeriodicJob) -> bool:
 
 
 def _next_fixed_wake(after: int) -> int:
-    """Return the next midnight or hour of the morning's mail, whichever comes first."""
     morning = int(mail_time(localtime(after), None).timestamp()) * SECOND
     return min(morning, next_turn(timedelta(days=1), after))

@@ -1,9 +1,4 @@
-"""The worker: threads that run jobs, and a main thread that keeps their leases.
-
-A lease is a worker's exclusive claim on a job, which expires unless it is renewed. A province's
-server hosts many councils, and a slot is its permission to run one heavy job. It stops idle
-councils (they sleep), and starts them for passes: rounds in which every due job is run.
-"""
+"""The worker: threads that run jobs, and a main thread that keeps their leases."""
 
 import logging
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -106,7 +101,6 @@ class Worker:
         return True
 
     def _begin_pass(self, prepare: Callable[[Connection], None]) -> object:
-        """Make the frequent jobs due, and return the ids of the newest change and job."""
         with write(self._office) as connection:
             now = queue.queue_time(connection)
             queue.schedule(connection, self._kinds.values(), now)
@@ -145,7 +139,6 @@ class Worker:
             return not (self._running or self._is_due(self._kinds))
 
     def _is_cut_off(self) -> bool:
-        """Return whether the province's server has given no slot for too long."""
         since = self._no_slots_since
         return since is not None and monotonic() - since > NO_SLOTS_SECONDS
 
@@ -181,7 +174,6 @@ class Worker:
             self._resting.set()
 
     def _run_light(self) -> None:
-        """Run the due jobs that need no slot."""
         while self._run_next(self._light_kinds, defer=self._deferred.add):
             pass
 
@@ -201,7 +193,6 @@ class Worker:
             self._no_slots_since = None
 
     def _run_in_slot(self) -> None:
-        """Wait for a slot, and run one heavy job in it."""
         with take_slot(self._settings, self._keeps_waiting) as slot:
             self._no_slots_since = None
             if slot:
@@ -247,7 +238,6 @@ class Worker:
         return True
 
     def _claim(self, kinds: Collection[str]) -> tuple[Settings, StoredJob] | None:
-        """Lease the next due job of these kinds, and return it with the current settings."""
         if not self._is_due(kinds):
             return None
         settings = current_settings(self._office, self._settings)

@@ -1,7 +1,4 @@
-"""Export a list's selected or filtered rows as XLSX or DOCX, in a job.
-
-A slice is the feature package that owns the list. A catalogue key names a translated text.
-"""
+"""Export a list's selected or filtered rows as XLSX or DOCX, in a job."""
 
 import io
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -72,7 +69,6 @@ class Exporter:
         )
 
     def start(self, request: PageRequest) -> Response:
-        """Queue the export of the chosen rows, and redirect back to the list."""
         selection = self.listing.selection(request.form.get("query", ""))
         language = request.user.language
         visible = permitted(actor_of(request), self.read, self.listing.table)
@@ -91,7 +87,6 @@ class Exporter:
         return request.redirect(f"{self.listing.path}?{selection.query(page=selection.page)}")
 
     def _notes(self, request: PageRequest, selection: Selection) -> Iterator[str]:
-        """Yield the parts of the line below the title: council, time, search and filters."""
         if council := request.site.council():
             yield council
         yield text(
@@ -104,7 +99,6 @@ class Exporter:
                 yield self.listing.describe(column, selection, request.user.language)
 
     def _make(self, job: Job[ExportArgs]) -> Outcome:
-        """Write and store the file, and return an outcome that links to it."""
         from office.kit.export import Export, as_docx, as_xlsx  # the hub never loads these
 
         language = job.args.language
@@ -122,7 +116,6 @@ class Exporter:
         return Outcome("parts.exported", {"name": name, "digest": digest}, link, is_file=True)
 
     def _rows(self, job: Job[ExportArgs]) -> Iterator[list[Value]]:
-        """Yield the cells of each exported row, loading the rows in batches."""
         table = self.listing.table
         ids = job.args.ids
         language = job.args.language
@@ -145,11 +138,9 @@ class Exporter:
     def _prepare(
         self, job: Job, connection: Connection, rows: Sequence[Mapping[Any, Any]]
     ) -> Sequence[Mapping[Any, Any]]:
-        """Return a batch of rows as they may be exported."""
         return rows
 
     def _download(self, request: PageRequest) -> Response:
-        """Send the file that the user's job in `?job=` has made."""
         outcomes = select(jobs.c.outcome).where(
             jobs.c.id.in_(parse_ids([request.query.get("job", "")]))
         )

@@ -1,8 +1,4 @@
-"""Define a list's columns and filters, and turn a query string into SQL.
-
-A selection is the search, filters, order and page that a query string asks for. `visible` is the
-condition for the rows that the user may see. A catalogue key names a translated text.
-"""
+"""Define a list's columns and filters, and turn a query string into SQL."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -49,7 +45,6 @@ class Position(FunctionElement[int]):
 
 @compiles(Position)
 def _compile_position(element: Position, compiler: SQLCompiler, **kwargs: Any) -> str:
-    """Return the SQL for `Position` in PostgreSQL or SQLite."""
     words, word = (compiler.process(clause, **kwargs) for clause in element.clauses)
     if compiler.dialect.name == "postgresql":
         return f"strpos({words}, {word})"
@@ -68,7 +63,6 @@ class ListColumn:
     states: Mapping[str, str] = field(default_factory=dict)
 
     def show(self, value: Any, language: str) -> str:
-        """Format a cell's value for display."""
         if value in self.choices:
             return text(language, self.choices[value])
         if type(value) is int:
@@ -117,7 +111,6 @@ class Selection:
         return "&".join(_encode_pair(name, value) for name, value in pairs.items() if value)
 
     def without(self, name: str) -> str:
-        """Return the query string without one filter."""
         return self.query(
             filters={key: values for key, values in self.filters.items() if key != name}
         )
@@ -148,7 +141,6 @@ class Listing:
     sort: str = ""  # the default order, if not by the first column
 
     def selection(self, query: Mapping[str, str] | str) -> Selection:
-        """Parse a query string, ignoring unknown parameters."""
         params = dict(parse_qsl(query)) if isinstance(query, str) else query
         params = {name: tidy(value) for name, value in params.items()}
         sort = params.get("sort", "")
@@ -169,17 +161,14 @@ class Listing:
         return "words" in self.table.c
 
     def is_dated(self, name: str) -> bool:
-        """Return whether a filter is a range of dates."""
         return isinstance(self.table.c[name].type, Date)
 
     def describe(self, column: ListColumn, selection: Selection, language: str) -> str:
-        """Describe an active filter: `Cơ quan: Sở Y tế, Sở Nội vụ`."""
         values = (column.show(value, language) or "…" for value in selection.filters[column.name])
         summary = (" – " if self.is_dated(column.name) else ", ").join(values)
         return f"{text(language, column.label)}: {summary}"
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
-        """Return the condition that a row matches a selection's filters and search words."""
         return all_of(*self._conditions(selection))
 
     def rows(self, selection: Selection) -> Select[Any]:
@@ -201,7 +190,6 @@ class Listing:
         return [counted[condition] for condition in conditions]
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
-        """Return a column's most common values in alphabetical order."""
         query = _commonest(self.table.c[name], self._key(name), visible)
         return [value for _, value in sorted(connection.execute(query))]
 
@@ -216,7 +204,6 @@ class Listing:
         return tuple(sorted(values)[:MAX_OPTIONS])
 
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
-        """Yield one condition for each filter and each search word."""
         for name, values in selection.filters.items():  # first, since they are cheaper to test
             yield self.condition(name, values)
         for word in normalize_text(selection.words).split()[:MAX_SEARCH_WORDS]:
@@ -280,7 +267,6 @@ def ordered_rows(
 def _counts(
     table: Table, visible: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Select[*tuple[Any, ...]]:
-    """Select, for each condition, how many visible rows meet it."""
     counts = (func.count().filter(condition) for condition in conditions)
     return select(*counts).select_from(table).where(visible)
 
@@ -289,7 +275,6 @@ def _counts(
 def _commonest(
     column: ColumnElement[Any], key: ColumnElement[Any], visible: ColumnElement[bool]
 ) -> Select[Any, Any]:
-    """Select a column's most common values, each with its sort key."""
     texts = select(func.min(key), column).where(visible, column != "")
     return texts.group_by(column).order_by(func.count().desc(), column).limit(MAX_OPTIONS)
 

@@ -1,8 +1,4 @@
-"""One page of a list, as rendered by `lists/parts.html`, and the rows selected on it.
-
-A selection is the search, filters, order and page that a query string asks for. `visible` is the
-condition for the rows that the user may see.
-"""
+"""One page of a list, as rendered by `lists/parts.html`, and the rows selected on it."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,8 +20,6 @@ MAX_SELECTED = 20_000
 
 
 class Tab(NamedTuple):
-    """A tab above a list, which stands for a query string."""
-
     name: str
     query: str
     saved: int = 0  # the id of a saved view
@@ -68,7 +62,6 @@ class ListPage:
         return self.listing.counts(connection, [self.selection, *tabs], visible)
 
     def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[Any]:
-        """Return the ids of this page, in any order."""
         ids = _page_of_ids(self.listing.rows(self.selection), self.listing.table, visible)
         # Lets the scan stop at the last match.
         limit = min(self.selection.size, self.total - self.skipped)
@@ -109,7 +102,6 @@ class ListPage:
         return [value for pair in dated for value in pair if value and not parse_filter_date(value)]
 
     def options(self, column: ListColumn) -> list[str]:
-        """Return the values that a filter offers, including those that are selected."""
         selected = self.selection.filters.get(column.name, ())
         return list(dict.fromkeys((*self._options[column.name], *selected)))
 
@@ -126,7 +118,6 @@ def _with_ids(rows: Select[Any], table: Table) -> Select[Any]:
 
 
 def _tabs(connection: Connection, request: PageRequest, listing: Listing) -> list[Tab]:
-    """Return a list's tabs: all rows, the list's own views, and then the user's saved views."""
     tabs = []
     for key, query in {"parts.all": "", **listing.views}.items():
         tabs.append(Tab(text(request.user.language, key), listing.selection(query).query()))
@@ -137,7 +128,6 @@ def _tabs(connection: Connection, request: PageRequest, listing: Listing) -> lis
 
 
 def parse_ids(texts: Iterable[str]) -> list[int]:
-    """Return the texts that are valid ids as numbers, and drop the others."""
     return [int(value) for value in texts if re.fullmatch(r"[0-9]{1,9}", value)]
 
 

@@ -32,7 +32,6 @@ def may_share_views(request: PageRequest) -> bool:
 def get_saved_views(
     connection: Connection, request: PageRequest, listing: Listing
 ) -> list[SavedView]:
-    """Return the user's own views of a list, and the shared ones if they may see those."""
     query = _views_of(request.session.person, listing.path, may_share_views(request))
     return fetch_all(connection, SavedView, query)
 
@@ -59,7 +58,6 @@ def update_saved_views(request: PageRequest, listing: Listing) -> Response:
 def _save_view(
     tx: Change, request: PageRequest, path: str, query: str, views: list[SavedView]
 ) -> None:
-    """Save a query under the form's name, replacing the user's view of that name."""
     name = within(tidy(request.form.get("name", "")), 60)
     owner = request.session.person
     values = {"query": query, "shared": "shared" in request.form and may_share_views(request)}

@@ -43,7 +43,6 @@ class Sieve[Item]:
         self.items = self.paginator.slice(by_tab[self.tab])
 
     def link(self, tab: str) -> str:
-        """Return the address of a tab, with the same search and filter."""
         query = {"tab": tab, "q": self.words, "body": self.body}
         return f"{self.path}?{urlencode({name: value for name, value in query.items() if value})}"
 

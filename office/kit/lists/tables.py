@@ -20,8 +20,6 @@ saved_views = Table(
 
 
 class SavedView(Record, frozen=True):
-    """A list's search, filters and order, which its owner has saved under a name."""
-
     stored_in = saved_views
 
     id: int

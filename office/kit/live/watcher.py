@@ -58,8 +58,6 @@ class RecentChanges(NamedTuple):
 
 @dataclass(eq=False)
 class Listener:
-    """An open page that wants to hear of changes to some tables."""
-
     socket: WebSocket
     person: str
     tables: str | tuple[str, ...]  # table name prefixes
@@ -98,7 +96,6 @@ class Watcher:
         self._task: asyncio.Task[None] | None = None
 
     def has_capacity(self, person: str) -> bool:
-        """Return whether there is room for another listener, in all and for this person."""
         count = sum(listener.person == person for listener in self._listeners)
         has_room = len(self._listeners) < MAX_LISTENERS * self._scale
         return has_room and count < MAX_LISTENERS_PER_USER
@@ -111,7 +108,6 @@ class Watcher:
         self._pending.pop(listener, None)
 
     def start(self) -> None:
-        """Start polling, unless that is already running."""
         if self._task is None or self._task.done():
             self._last_id, self._states = None, {}
             self._task = asyncio.create_task(self._watch(), name="office changes")

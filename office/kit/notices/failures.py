@@ -1,7 +1,7 @@
 """Notes each mail that has finally failed, until it is sent again or dismissed.
 
 A note only points to what the mail was about. Whether that still matters, and to whom, is asked of
-its `MailKind` on each read. A slice is a feature package of the office.
+its `MailKind` on each read.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence

@@ -1,8 +1,4 @@
-"""Translates notices for pages and mail.
-
-A notice is stored as the key of a translated text, with facts for its placeholders. Its topic, by
-which it can be muted, is the slice (feature package) that sent it.
-"""
+"""Translates notices for pages and mail."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -18,8 +14,6 @@ from office.kit.notices.rules import topic_of
 
 
 class NoticeContent(Protocol):
-    """A notice or a queued mail: a catalogue key, and the facts for its placeholders."""
-
     @property
     def key(self) -> str: ...
 

@@ -46,7 +46,6 @@ def notify(
 
 
 def unread(connection: Connection, person: str) -> int:
-    """Return how many notices a person has not read."""
     hidden = topics_off()
     return sum(not key.startswith(hidden) for key in connection.scalars(_unread_keys(person)))
 
@@ -57,25 +56,21 @@ def _unread_keys(person: str) -> Select[str]:
 
 
 def list_notices(connection: Connection, person: str) -> list[Notice]:
-    """Return a person's notices, the newest first."""
     query = select(notice).where(notice.c.person == person).order_by(notice.c.id.desc())
     notices = fetch_all(connection, Notice, query)
     return [entry for entry in notices if not entry.key.startswith(topics_off())]
 
 
 def find_notice(connection: Connection, person: str, id: int) -> Notice | None:
-    """Return a notice by its id, or None if this person has no such notice."""
     return fetch_first(connection, Notice, select(notice).filter_by(id=id, person=person))
 
 
 def mark_read(connection: Connection, person: str, first: int, last: int, now: int) -> None:
-    """Mark a person's notices with ids from `first` to `last` as read."""
     chosen = update(notice).where(notice.c.person == person, notice.c.id.between(first, last))
     connection.execute(chosen.where(notice.c.read_at.is_(None)).values(read_at=now))
 
 
 def has_notice(connection: Connection, person: str, link: str) -> bool:
-    """Return whether one of a person's notices leads to this path."""
     query = select(notice.c.id).filter_by(person=person, link=link)
     return connection.execute(query).first() is not None
 

@@ -1,8 +1,4 @@
-"""The jobs that mail notices: one for each person and time of mailing.
-
-A notice is a message in a person's inbox in the office. A digest is one mail with all of their
-notices that are due at the same time. A trial is a test message. A slice is a feature package.
-"""
+"""The jobs that mail notices: one for each person and time of mailing."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -57,8 +53,6 @@ class TrialArgs(Struct, frozen=True):
 
 
 class DigestEntry(NamedTuple):
-    """One notice in a digest, in its reader's language."""
-
     headline: str
     detail: str
     link: str
@@ -75,18 +69,15 @@ class Digest(NamedTuple):
 
 
 def get_mailbox(connection: Connection, person: str) -> Mailbox | None:
-    """Return a person's mail settings, or None if they have saved none."""
     return fetch_first(connection, Mailbox, select(mailbox).where(mailbox.c.person == person))
 
 
 def receiving_mailbox(connection: Connection, person: str) -> Mailbox | None:
-    """Return a person's mail settings if they have an address and their account is open."""
     query = select(mailbox).filter_by(person=person).where(RECEIVES_MAIL)
     return fetch_first(connection, Mailbox, query)
 
 
 def is_closed_address(connection: Connection, address: str) -> bool:
-    """Return whether an address belongs to a closed account, and to no open one."""
     query = select(RECEIVES_MAIL).where(func.lower(mailbox.c.address) == address.lower())
     return set(connection.scalars(query)) == {False}
 
@@ -132,7 +123,6 @@ def mail_notices(job: Job[DigestArgs]) -> None:
 
 
 def _digests(job: Job[DigestArgs], faults: dict[int, Retry]) -> Iterator[Digest]:
-    """Yield digests of the job's waiting notices, until only those in `faults` are left."""
     query = select(notice).where(_waiting(job.args.person, job.args.at)).order_by(notice.c.id)
     while True:
         with job.office.connect() as connection:
@@ -212,7 +202,6 @@ def is_outdated(connection: Connection, pending: Notice, now: int) -> bool:
 
 
 def mail_trial(job: Job[TrialArgs]) -> Outcome:
-    """Send the test message."""
     language = job.args.language
     subject = text(language, "notices.trial_subject")
     body = text(language, "notices.when_mailed")
@@ -221,12 +210,10 @@ def mail_trial(job: Job[TrialArgs]) -> Outcome:
 
 
 def _waiting(person: str, at: int) -> ColumnElement[bool]:
-    """Return the condition for a person's notices that wait for the mail at this time."""
     return (notice.c.person == person) & (notice.c.mail_at == at)
 
 
 def _send_entries(job: Job, box: Mailbox, entries: Sequence[DigestEntry], by_pin: bool) -> None:
-    """Send one mail with a paragraph for each entry."""
     origin = job.settings.public_origins[0]
     paragraphs = [
         "\n".join(filter(None, (entry.headline, entry.detail, origin + _link(entry, by_pin))))
@@ -251,7 +238,6 @@ def _link(entry: DigestEntry, by_pin: bool) -> str:
 
 
 def _footer(job: Job, language: str, home: str = PATH) -> str:
-    """Return the last lines of a mail, which link to the mail settings."""
     choices = f"{job.settings.public_origins[0]}{home}/settings"
     return f"-- \n{text(language, 'notices.choose')}: {choices}"
 
@@ -261,7 +247,6 @@ def _send(job: Job, address: str, subject: str, paragraphs: list[str]) -> None:
 
 
 def _give_up(connection: Connection, args: DigestArgs, outcome: Outcome | None) -> None:
-    """Note that a person's notices could not be mailed, unless their job was cancelled."""
     if outcome and (box := get_mailbox(connection, args.person)):
         now = queue_time(connection)
         note_failure(
@@ -270,7 +255,6 @@ def _give_up(connection: Connection, args: DigestArgs, outcome: Outcome | None) 
 
 
 def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the failed mail to the user, while they have the same address."""
     query = select_failed(to=mailbox.c.address).join(mailbox, mailbox.c.id == FAILED.link)
     return query.where(mailbox.c.person == request.session.person, mailbox.c.address == FAILED.key)
 

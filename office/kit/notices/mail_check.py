@@ -65,7 +65,6 @@ def _blames_us(cause: BaseException) -> bool:
 
 
 def _explain(settings: Settings, cause: BaseException | None, answer: str | int) -> UserError:
-    """Return an error that names the likely cause, with the server's host, port and answer."""
     port = str(settings.smtp_port or smtp.PORTS[settings.smtp_security])
     reason = _reason(cause)
     quoted = str(answer) if reason in REASONS_WITH_ANSWER else certificate_fault(cause)
@@ -74,7 +73,6 @@ def _explain(settings: Settings, cause: BaseException | None, answer: str | int)
 
 
 def _reason(cause: BaseException | None) -> str:
-    """Return the catalogue key that explains an error of the mail library."""
     if outage := smtp.outage_of(cause):
         return outage
     if isinstance(cause, smtplib.SMTPNotSupportedError) and "STARTTLS" in str(cause):

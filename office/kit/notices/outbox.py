@@ -1,7 +1,6 @@
 """A mail queue for recipients who have a link instead of an account.
 
-A link is a row that gives somebody access by a secret URL, and a key of `LinkKeys` is that URL's
-secret. A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
+A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -92,7 +91,6 @@ class Outbox(Struct, frozen=True):
         return JobKind(self.job_name, self.send_waiting, quiet=True)
 
     def retry_job(self, name: str, minutes: int = 15) -> JobKind:
-        """Return the periodic job that sends what the first attempt has left."""
         every = timedelta(minutes=minutes)
         return JobKind(name, self.send_waiting, every=every, next_run=self.next_run)
 
@@ -139,7 +137,6 @@ class Outbox(Struct, frozen=True):
                 raise UserError(FAULT, **error.values) from error
 
     def _send(self, job: Job, mail: Row[Any]) -> None:
-        """Send one mail and mark it as sent."""
         job.progress(0, 1)
         self.send(replace(job, mail=f"{self.table.name} {mail.id} {mail.at}"), mail)
         with write(job.office) as connection:
@@ -147,7 +144,6 @@ class Outbox(Struct, frozen=True):
             clear_failures(connection, kind_of(self.table), FAILED.link == mail.link)
 
     def _record_failure(self, job: Job, mail: Row[Any], error: UserError) -> None:
-        """Store why a mail failed, and when to try again if the failure is temporary."""
         retry = isinstance(error, Retry) and job.now < mail.at + RETRY_PERIOD
         next_at = job.now + RETRY_INTERVAL if retry else None
         with write(job.office) as connection:

@@ -19,8 +19,6 @@ from office.kit.rights.actors import actor
 
 
 class SignIn(Enum):
-    """A person's strongest way to sign in."""
-
     STAFF = auto()  # a password or single sign-on
     PIN = auto()
     NONE = auto()
@@ -60,7 +58,6 @@ def can_follow_links(connection: Connection, settings: Settings, person: str, no
 
 
 def _has_role(settings: Settings, person: str, now: int, obstacle: Obstacle | None) -> bool:
-    """Return whether somebody has a role, in their account or a meeting, despite the obstacle."""
     with read_live(settings) as live:
         if live.scalar(select(account.c.standing).filter_by(person=person)):
             return True

@@ -1,7 +1,4 @@
-"""A notice's mailing time and topic.
-
-A notice is a message in a person's inbox. The digest is the morning mail that collects them.
-"""
+"""A notice's mailing time and topic."""
 
 from datetime import date, datetime, timedelta
 

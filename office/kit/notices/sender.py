@@ -40,8 +40,6 @@ mail_is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
 
 
 class Enclosure(NamedTuple):
-    """A file that is attached to a mail."""
-
     name: str
     media_type: str
     content: bytes
@@ -128,7 +126,6 @@ def send_all[Args, Mail](
 
 
 def report_fault(job: Job, error: Exception) -> Retry:
-    """Log an unexpected error in one mail, and return the reason to try that mail again."""
     if isinstance(error, SQLAlchemyError):  # the next mails could be sent but not marked as sent
         raise error
     log.error("a mail of job %d failed", job.id, exc_info=error)

@@ -128,7 +128,6 @@ def send_mail(
 def _message(
     settings: Settings, address: str, subject: str, body: str, sender: str
 ) -> EmailMessage:
-    """Build a plain-text message with its headers."""
     # EmailMessage's own folding drops or adds spaces between encoded words, and encodes a long
     # Message-ID. So these headers are set ready-made and never refolded.
     message = EmailMessage(SMTP.clone(cte_type="7bit", refold_source="none"))
@@ -144,7 +143,6 @@ def _message(
 
 
 def _calendar_method(file: Enclosure) -> str:
-    """Return the METHOD of an iCalendar file, such as `REQUEST`, or "" for any other file."""
     found = file.media_type == "text/calendar" and re.search(rb"\nMETHOD:(\w+)", file.content)
     return found[1].decode() if found else ""
 
@@ -178,7 +176,6 @@ def _one_line(value: str) -> str:
 
 
 def _encode_subject(subject: str) -> str:
-    """Return a short ASCII subject unchanged, and any other as folded, encoded words."""
     if (
         subject.isascii()
         and subject.isprintable()
@@ -195,7 +192,6 @@ def _deliver(settings: Settings, message: EmailMessage) -> None:
 
 @contextmanager
 def connect(settings: Settings, timeout: float) -> Iterator[smtplib.SMTP]:
-    """Yield a connection that is secured and signed in as the settings say."""
     security = settings.smtp_security
     where = settings.smtp_host, settings.smtp_port or PORTS[security], _domain(settings)
     server = (
@@ -242,7 +238,6 @@ def refuses_sender(error: BaseException | None) -> bool:
 
 
 def _reply_of(error: BaseException | None) -> tuple[int, str] | None:
-    """Return the code and text of the server's reply in an error, or None if it has none."""
     answer: bytes | str
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         code, answer = next(iter(error.recipients.values()))

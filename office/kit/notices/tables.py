@@ -27,8 +27,6 @@ notice = Table(
 
 
 class Notice(Record, frozen=True):
-    """A notice in one person's inbox."""
-
     stored_in = notice
 
     id: int
@@ -55,8 +53,6 @@ mailbox = Table(
 
 
 class Mailbox(Record, frozen=True):
-    """A person's mail settings: their address, their language and the topics they have muted."""
-
     stored_in = mailbox
 
     id: int

@@ -26,8 +26,6 @@ _KINDS_FAILED = select(FAILED.kind).distinct()
 
 
 class _FailedMail(Record, frozen=True):
-    """A row of `select_failed`."""
-
     id: int
     place: int  # of its kind, among those that were asked
     person: str

@@ -1,8 +1,4 @@
-"""The user's notices and mail settings.
-
-A notice is a message in a person's inbox in the office. Its topic is the feature that sent it.
-Muted topics are not mailed.
-"""
+"""The user's notices and mail settings."""
 
 from typing import NamedTuple
 
@@ -39,7 +35,6 @@ class MailboxForm(Form):
 
 
 def index(request: PageRequest) -> Response:
-    """Render the notices as a page or, with `?drawer`, as a fragment for the drawer."""
     notices = [summarize(request, row) for row in list_notices(request.db, request.session.person)]
     template = "drawer" if "drawer" in request.query else "front"
     return render(
@@ -71,7 +66,6 @@ def follow(request: PageRequest) -> Response:
 
 
 def settings(request: PageRequest) -> Response:
-    """Show the user's address and mailed topics."""
     box = get_mailbox(request.db, request.session.person)
     form = MailboxForm(request.user.language, stored=box.as_dict() if box else None)
     return _render_settings(request, form, box.muted.split() if box else [])
@@ -115,14 +109,12 @@ def _render_settings(request: PageRequest, form: MailboxForm, muted: list[str]) 
 
 
 def summarize(request: PageRequest, notice: Notice) -> NoticeSummary:
-    """Return a notice as a list shows it, in the user's language."""
     headline, detail = format_notice(notice, request.user.language)
     when = _format_time(request, notice.at)
     return NoticeSummary(notice.id, notice.read_at is None, when, headline, detail)
 
 
 def _format_time(request: PageRequest, at: int) -> str:
-    """Return the hour for a time today, the weekday for the last six days, or else the date."""
     then = localtime(at)
     days = (localtime(request.now).date() - then.date()).days
     if days == 0:

@@ -31,7 +31,6 @@ def delete_notices(connection: Connection, path: str, keys: Collection[str] = ()
 
 
 def delete_unread(connection: Connection, person: str, is_void: Callable[[Notice], bool]) -> None:
-    """Delete a person's unread notices whose matter no longer holds."""
     unseen = (entry for entry in list_notices(connection, person) if entry.read_at is None)
     if ids := [entry.id for entry in unseen if is_void(entry)]:
         connection.execute(notice.delete().where(notice.c.id.in_(ids)))

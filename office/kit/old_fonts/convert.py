@@ -62,8 +62,6 @@ def _is_in_capitals(word: str) -> bool:
 
 
 class Run(NamedTuple):
-    """A piece of text in one font."""
-
     text: str
     font: str = ""
 
@@ -110,7 +108,6 @@ def to_unicode(passages: Iterable[Passage]) -> dict[Passage, Converted]:
 
 
 def _segments(passage: Passage) -> Iterator[_Segment]:
-    """Split a passage where the encoding of its fonts changes, and score each segment."""
     for by_font, same_encoding in groupby(passage.runs, _encoding_by_font):
         runs = tuple(same_encoding)
         text = to_nfc("".join(run.text for run in runs))
@@ -137,7 +134,6 @@ class _Document:
                 counter[encoding] += 1
 
     def choose(self, segment: _Segment, group: Hashable) -> str:
-        """Return a segment's encoding: the one that it proves, or else the likeliest."""
         scores = segment.scores
         group_counts = self._groups[group] or self._all
         proven = proven_encodings(scores)
@@ -186,7 +182,6 @@ def _among_unicode(scores: Scores) -> str:
 
 
 def _convert(segments: tuple[_Segment, ...], group: Hashable, document: _Document) -> Converted:
-    """Decode a passage's segments, each from its own encoding, and join them."""
     text = ""
     encodings = set()
     for segment in segments:
@@ -213,5 +208,4 @@ def _decode_tcvn3(run: Run) -> str:
 
 
 def _better_reading(word: str, encoding: str) -> str:
-    """Return a word decoded if that reads better, or else unchanged."""
     return decode_legacy(word, encoding) if reads_better(score_encodings(word), encoding) else word

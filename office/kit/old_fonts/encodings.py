@@ -25,7 +25,6 @@ def to_nfc(text: str) -> str:
 
 
 def _without_excess_marks(signs: re.Match[str]) -> str:
-    """Return a match with each run of combining marks cut to `MOST_MARKS`."""
     runs = groupby(signs[0], lambda sign: unicodedata.category(sign).startswith("M"))
     return "".join("".join(run)[: MOST_MARKS if marks else None] for marks, run in runs)
 
@@ -78,7 +77,6 @@ _LETTERS = {
 
 
 def decode_legacy(text: str, encoding: str) -> str:
-    """Decode a text from a legacy encoding."""
     if encoding == TCVN3:
         return _LETTERS[TCVN3].sub(lambda code: _TCVN3[code[0]], text)
     return _LETTERS[VNI].sub(_vni_letter, text) if encoding == VNI else text
@@ -91,14 +89,12 @@ def _vni_letter(code: re.Match[str]) -> str:
 
 
 def is_decodable(word: str, encoding: str) -> bool:
-    """Return whether the legacy encoding defines every character of the word."""
     # Word hides TCVN3's "ư", so typists put Unicode's in its place.
     word = word.replace("ư", "") if encoding == TCVN3 else word
     return _LETTERS[encoding].sub("", word).isascii()
 
 
 def encoding_of(font: str) -> str:
-    """Return the encoding that a font's name implies."""
     name = font.lower()
     if name.startswith("vni"):
         return VNI

@@ -43,7 +43,6 @@ Scores = dict[str, Score]
 
 
 def score_encodings(text: str) -> Scores:
-    """Return a text's score under each encoding, summed over its words that are not ASCII."""
     words = [_word_scores(word) for word in WORD.findall(text) if not word.isascii()]
     scores = {
         encoding: Score(*map(sum, zip(*(word[encoding] for word in words), strict=True)))
@@ -70,7 +69,6 @@ def decode_single_bytes(data: bytes) -> str:
 
 @lru_cache(maxsize=16_384)
 def _word_scores(word: str) -> Scores:
-    """Return one word's score under each encoding."""
     scores = dict.fromkeys((UNICODE, *LEGACY_ENCODINGS), Score())
     if _SIGN.fullmatch(word):
         return scores

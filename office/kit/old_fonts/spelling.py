@@ -33,7 +33,6 @@ _COMMON = frozenset(_COMMON_WORDS.split())
 
 
 def _without_tones(word: str) -> tuple[str, int]:
-    """Return a word in lower case without its tone marks, and how many it had."""
     bare, tones = _TONE.subn("", unicodedata.normalize("NFD", word.lower()))
     return to_nfc(bare), tones
 

@@ -1,8 +1,4 @@
-"""Groups imported rows as ready, needing review or skipped.
-
-A `Review` lists the tables, columns and rows as they were read from the file. A problem is an
-error, warning or note about a row. A question asks the user to choose between readings.
-"""
+"""Groups imported rows as ready, needing review or skipped."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -16,8 +12,6 @@ MAX_INDIVIDUAL_WARNINGS = 3  # more of one kind are shown as a group
 
 
 class ReviewItem(Struct):
-    """The problems and questions of one row, or one that belongs to no row."""
-
     row: SeenRow | None
     problems: list[Problem] = []
     questions: list[Question] = []
@@ -28,14 +22,11 @@ class ReviewItem(Struct):
 
     @property
     def fields(self) -> list[str]:
-        """The affected fields, without duplicates."""
         names = [item.field for item in self.problems] + [item.field for item in self.questions]
         return list(dict.fromkeys(filter(None, names)))
 
 
 class LeftOut(Struct, frozen=True):
-    """Non-empty tables, columns and rows that were skipped."""
-
     tables: list[SeenTable]
     columns: list[tuple[SeenTable, SeenColumn]]
     rows: list[SeenRow]
@@ -84,7 +75,6 @@ def group_rows(review: Review, problems: Iterable[Problem]) -> RowGroups:
 
 
 def left_out(review: Review) -> LeftOut:
-    """Return the tables, the columns of the other tables, and the rows that were not read."""
     read = [table for table in review.tables if table.table != SKIP]
     return LeftOut(
         tables=[table for table in review.tables if table.table == SKIP],
@@ -96,7 +86,6 @@ def left_out(review: Review) -> LeftOut:
 
 
 def group_problems(problems: Iterable[Problem]) -> list[list[Problem]]:
-    """Group problems by key."""
     groups = defaultdict(list)
     for problem in problems:
         groups[problem.key].append(problem)

@@ -1,8 +1,4 @@
-"""Stores the column layouts confirmed in one import for reuse in the next.
-
-A layout says which column of a table holds which field. It is found again by the table's signature,
-which is made from its headings.
-"""
+"""Stores the column layouts confirmed in one import for reuse in the next."""
 
 from collections.abc import Collection, Mapping
 
@@ -26,13 +22,11 @@ class LayoutStore:
         self._of_kind = layout.c.kind == kind
 
     def recall(self) -> dict[str, Layout]:
-        """Return all stored layouts."""
         with self._engine.connect() as connection:
             rows = connection.execute(select(self._table).where(self._of_kind))
             return {row.signature: msgspec.json.decode(row.layout, type=Layout) for row in rows}
 
     def keep(self, layouts: Mapping[str, Layout], now: int) -> None:
-        """Store layouts, replacing those with the same signatures."""
         if not layouts:
             return
         layout = self._table
@@ -48,7 +42,6 @@ class LayoutStore:
             connection.execute(drop.where(layout.c.signature.not_in(latest.limit(MAX_LAYOUTS))))
 
     def forget(self, signatures: Collection[str]) -> None:
-        """Delete the layouts with these signatures."""
         layout = self._table
         with write(self._engine) as connection:
             connection.execute(

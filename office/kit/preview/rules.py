@@ -1,9 +1,4 @@
-"""Turns an import's preview form into decisions, and selects the layouts to save.
-
-A review lists the tables, columns and rows as they were read, with questions about what was
-unclear. The decisions are the user's answers and corrected cells. A layout says which column holds
-which field, and is saved under a signature made from the table's headings.
-"""
+"""Turns an import's preview form into decisions, and selects the layouts to save."""
 
 from collections.abc import Iterator, Mapping
 
@@ -97,12 +92,10 @@ def prune_decisions(decisions: Decisions, review: Review) -> Decisions:
 
 
 def reused_signatures(review: Review) -> set[str]:
-    """Return the signatures of the tables that were read with a saved layout."""
     return {table.signature for table in review.tables if table.remembered}
 
 
 def without_saved_layouts(decisions: Decisions, review: Review) -> Decisions:
-    """Drop the saved layouts that these tables were read with."""
     used = reused_signatures(review)
     layouts = {key: layout for key, layout in decisions.layouts.items() if key not in used}
     return replace(decisions, layouts=layouts)
@@ -126,7 +119,6 @@ def layouts_to_save(review: Review, decisions: Decisions) -> dict[str, Layout]:
 
 
 def _ids(table: SeenTable) -> set[str]:
-    """Return the ids of a table and of its columns."""
     return {table.id, *(column.id for column in table.columns)}
 
 
@@ -140,7 +132,6 @@ def _changed(form: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
 def _corrected(
     before: Decisions, form: Mapping[str, str], review: Review, labels: Labels
 ) -> dict[str, dict[str, str]]:
-    """Return the earlier corrections of cells, updated with those that the form has changed."""
     cells = dict(before.cells)
     fields = {row.id: labels.fields.get(row.table, {}) for row in review.rows}
     for name, value in _changed(form, "cell:"):

@@ -1,8 +1,4 @@
-"""The state of an import's preview page: its tab, its rows and the row being edited.
-
-The tabs list the rows that are ready, those that need a look, those left out, and the columns. A
-question asks the user to choose between readings of something unclear in the file.
-"""
+"""The state of an import's preview page: its tab, its rows and the row being edited."""
 
 from collections.abc import Mapping, Sequence
 from itertools import groupby
@@ -64,16 +60,13 @@ class View:
         ]
 
     def tables(self) -> list[tuple[list[str], list[SeenRow]]]:
-        """Return the listed rows table by table, with the fields that any of them fills."""
         runs = [list(run) for _, run in groupby(self.listed, lambda row: (row.table, row.sheet))]
         return [(self._filled(rows), rows) for rows in runs]
 
     def fields(self, row: SeenRow) -> dict[str, str]:
-        """Return the labels of all fields that a row can have."""
         return self.labels.fields.get(row.table, {})
 
     def _filled(self, rows: list[SeenRow]) -> list[str]:
-        """Return the fields that have a value in any of these rows."""
         return [
             field for field in self.fields(rows[0]) if any(row.cells.get(field) for row in rows)
         ]

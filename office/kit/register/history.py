@@ -1,7 +1,4 @@
-"""Format a row's history: who changed what and when, with old and new values.
-
-A change is one logged transaction, and a revision is what it did to one row.
-"""
+"""Format a row's history: who changed what and when, with old and new values."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from heapq import merge
@@ -23,8 +20,6 @@ IMPORTED = "imported"
 
 
 class HistoryEntry(NamedTuple):
-    """One line of a row's history, formatted for display."""
-
     when: str
     who: str
     verb: str
@@ -32,8 +27,6 @@ class HistoryEntry(NamedTuple):
 
 
 class HistoryEvent(NamedTuple):
-    """A history event before its time and user are formatted."""
-
     at: int
     actor: str
     verb: str
@@ -81,7 +74,6 @@ def format_history(
 
 
 def _attachment_step(revision: Revision) -> tuple[Revision, str, list[tuple[str, str, str]]]:
-    """Return an attachment's revision with its verb, and the file's name as its difference."""
     file = revision.after or revision.before or {}
     verb = "attached" if revision.after and not file["removed_at"] else "detached"
     return revision, verb, [("parts.story_file", "", str(file["name"]))]

@@ -1,8 +1,4 @@
-"""Declare a register, derive its list, import and export, and write its rows.
-
-A register is a table that users keep through generated pages, such as the list of guests. An actor
-is a user with their roles and posts, and a policy says which rows they may read or write.
-"""
+"""Declare a register, derive its list, import and export, and write its rows."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -53,7 +49,6 @@ class Register:
 
     @cached_property
     def fields(self) -> dict[str, ListColumn]:
-        """A list column for each field of the form, by name."""
         columns = {}
         for name, form_field in self.form(LANGUAGES[0]).fields.items():
             choices = getattr(form_field, "choices", {})
@@ -111,7 +106,6 @@ class Register:
         return self.form(request.user.language, request.form or None, row)
 
     def visible(self, request: PageRequest) -> ColumnElement[bool]:
-        """Return the condition for the rows that the user may read."""
         return permitted(actor_of(request), self.read, self.table)
 
     def rows(
@@ -128,7 +122,6 @@ class Register:
         values: Mapping[str, Any],
         row: RowMapping | None,
     ) -> RowMapping | None:
-        """Return a visible row that these values would duplicate, if any."""
         identity = self.table.c.identity.info["derive"](values)
         if row and row["identity"] == identity:
             return None
@@ -147,14 +140,12 @@ class Register:
         return int(tx.insert(self.table, **row, **derived_values(self.table, row)))
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:
-        """Write values and the derived columns to a row, and return its id."""
         tx.update(self.table, row["id"], **values, **derived_values(self.table, {**row, **values}))
         return int(row["id"])
 
     def _update_all(
         self, values: Mapping[str, object], tx: Change, actor: Actor, ids: list[int]
     ) -> None:
-        """Write the same values to those of the rows that the actor may write."""
         for row in self.rows(tx.connection, actor, self.write, ids):
             self.update(tx, row, values)
 

@@ -1,8 +1,4 @@
-"""The views of a register: list, detail, form and bulk actions.
-
-A register is a table that users keep through these generated pages, such as the list of guests. A
-slice is what a feature package declares to the office.
-"""
+"""The views of a register: list, detail, form and bulk actions."""
 
 import csv
 from functools import partial
@@ -96,7 +92,6 @@ def _add_demo_rows(register: Register, file: Path, site: Site) -> None:
 
 
 def _search_hit(register: Register, row: Any) -> Hit:
-    """Return a row as a search hit: its first column is the title, its other texts the body."""
     values = {
         name: getattr(row, name) for name, column in register.fields.items() if not column.choices
     }
@@ -108,7 +103,6 @@ def _search_hit(register: Register, row: Any) -> Hit:
 def _render(
     register: Register, request: PageRequest, page: str, status: int = 200, /, **context: object
 ) -> Response:
-    """Render one of the register's templates, with its translated title and noun."""
     labels = {
         name: text(request.user.language, f"{register.name}.{name}") for name in ("title", "noun")
     }
@@ -116,7 +110,6 @@ def _render(
 
 
 def _list(register: Register, request: PageRequest) -> Response:
-    """Show the list, with the result of the last action and the rows that it could not change."""
     refused = parse_ids(request.query.get("refused", "").split(",")[:MAX_NAMED_ROWS])
     context = {
         # Read jobs first, so that one ending meanwhile is not shown as done above stale rows.
@@ -143,7 +136,6 @@ def _get_row(
 
 
 def _detail(register: Register, request: PageRequest) -> Response:
-    """Show one row with its history and its files."""
     row = _get_row(register, request.db, request, register.read)
     done = get_action_summary(request.db, request, register.table)
     history = format_history(request, register.table, row["id"], register.fields.values())
@@ -154,12 +146,10 @@ def _detail(register: Register, request: PageRequest) -> Response:
 def _get_edited_row(
     register: Register, connection: Connection, request: PageRequest
 ) -> RowMapping | None:
-    """Return the row that the form edits, or None if it adds a new one."""
     return _get_row(register, connection, request, register.write) if "id" in request.path else None
 
 
 def _show_form(register: Register, request: PageRequest) -> Response:
-    """Render the form, with its errors if it was submitted."""
     row = _get_edited_row(register, request.db, request)
     form = register.filled(request.db, request, row)
     is_valid = request.form and form.accepted()
@@ -194,7 +184,6 @@ def _save(register: Register, request: PageRequest) -> Response:
 
 
 def _bulk_action(register: Register, request: PageRequest) -> Response:
-    """Apply the chosen action to the selected rows, or undo an earlier action."""
     selection = register.listing.selection(request.form.get("query", ""))
     action = request.form.get("act", "")
     list_url = f"{register.path}?{selection.query(page=selection.page)}"
@@ -218,7 +207,6 @@ def _bulk_action(register: Register, request: PageRequest) -> Response:
 
 
 def _split_selection(register: Register, request: PageRequest) -> tuple[list[int], list[int]]:
-    """Return the ids of the selected rows that the user may change, and of the others."""
     writable = register.visible(request) & permitted(
         actor_of(request), register.write, register.table
     )
@@ -230,7 +218,6 @@ def _split_selection(register: Register, request: PageRequest) -> tuple[list[int
 def _confirm_delete(
     register: Register, request: PageRequest, ids: list[int], list_url: str
 ) -> Response:
-    """Show the page that asks whether to delete these rows."""
     rows = register.rows(request.db, actor_of(request), register.write, ids[:MAX_NAMED_ROWS])
     return _render(
         register,

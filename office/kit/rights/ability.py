@@ -3,9 +3,6 @@
 Code that gives somebody work, names them as responsible, offers them to the public or mails them a
 link asks `obstacle_to`, directly or through the functions below it. Voting rights are not decided
 here, but in each meeting.
-
-A mandate is a delegate's time in office. A post is a position in a unit, such as a committee. An
-obstacle is the reason why somebody cannot act, such as a closed account.
 """
 
 from collections.abc import Iterable, Mapping
@@ -90,14 +87,12 @@ def can_act(
     day: Day,
     in_unit: ColumnElement[int] | None = None,
 ) -> ColumnElement[bool]:
-    """Return the condition that nothing keeps somebody from an action on a day."""
     return obstacle_to(action, person, day, in_unit).is_(None)
 
 
 def get_obstacle(
     connection: Connection, action: Action, person: str, day: date, unit_id: int | None = None
 ) -> Obstacle | None:
-    """Return what keeps one person from an action on a day, or None."""
     in_unit = None if unit_id is None else literal(unit_id)
     found = connection.scalar(select(obstacle_to(action, literal(person), day, in_unit)))
     return Obstacle(found) if found else None
@@ -162,7 +157,6 @@ def only_able(
 
 @cached_sql
 def _obstacles(action: Action, day: date) -> Select[str, str]:
-    """Select each present or former delegate and closed account with its obstacle, or NULL."""
     tables = mandates, suspension, closed_account
     known = union(*(select(table.c.person) for table in tables)).subquery()
     return select(known.c.person, obstacle_to(action, known.c.person, day))

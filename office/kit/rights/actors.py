@@ -1,8 +1,4 @@
-"""Look up the posts that a person holds or deputizes for at a given time.
-
-A post is a position in a unit, such as a committee or a department. A deputy stands in for its
-holder for some days. An actor is a person with their roles and posts.
-"""
+"""Look up the posts that a person holds or deputizes for at a given time."""
 
 import logging
 from datetime import date
@@ -56,7 +52,6 @@ def actor(
 
 @cached_sql
 def _posts_on(day: date) -> Select[Any]:
-    """Select the posts that the parameter `person` holds or deputizes for on a day."""
     person = bindparam("person", type_=post.c.person.type)
     deputised = exists().where(
         deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day)
@@ -71,7 +66,6 @@ def _posts_on(day: date) -> Select[Any]:
 
 
 def post_role(kind: str, rank: str) -> PostRole:
-    """Return the role that a rank gives in a kind of unit."""
     return PostRole(f"{RIGHTS_OF.get(kind, kind)}_{rank}")
 
 
@@ -89,7 +83,6 @@ def people_in_units(
 
 
 def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
-    """Return a person's posts for the access check of pages, or none if the database fails."""
     try:
         with office.connect() as connection:
             return actor(connection, person, now).posts
@@ -125,7 +118,6 @@ def post_in_force(day: Day) -> ColumnElement[bool]:
 
 @cached_sql
 def suspended_on(day: Day) -> Select[str]:
-    """Select the delegates who are suspended on a day."""
     return select(suspension.c.person).where(covers(suspension, day)).correlate_except(suspension)
 
 
@@ -138,7 +130,6 @@ def _may_act(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
 
 
 def _bodies() -> Select[int]:
-    """Select the ids of the council's own bodies."""
     body = unit.alias()
     return select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
 

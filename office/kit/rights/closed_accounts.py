@@ -9,7 +9,6 @@ from office.kit.rights.tables import closed_account
 
 
 def account_is_open(person: ColumnElement[str]) -> ColumnElement[bool]:
-    """Return the condition that a person's account is not closed."""
     return person.not_in(select(closed_account.c.person))
 
 
@@ -35,7 +34,6 @@ def refresh_closed_accounts(office: Engine, settings: Settings) -> None:
 
 
 def _closed(live: Engine) -> set[str]:
-    """Return the closed accounts, from the live database."""
     with live.connect() as connection:
         if not inspect(connection).has_table(account.name):  # no hub has set it up yet
             return set()

@@ -1,7 +1,7 @@
 """Derives from accounts and posts who has left their work, and who answers for it now.
 
-A post is a position in a unit. An inside unit is one of the council, its Office or the National
-Assembly delegation, as opposed to a department or commune.
+An inside unit is one of the council, its Office or the National Assembly delegation, as opposed to
+a department or commune.
 """
 
 from datetime import date

@@ -1,9 +1,4 @@
-"""Decide what a policy grants to a person's roles and posts.
-
-A post is a position in a unit, such as a committee or a department. A deputy stands in for a post's
-holder. The delegation is the province's National Assembly delegation, whose rows the office keeps
-apart from the council's; its workspace is active while a page works for it.
-"""
+"""Decide what a policy grants to a person's roles and posts."""
 
 from collections.abc import Iterator, Mapping
 

@@ -1,9 +1,4 @@
-"""Turns an access policy into a WHERE clause: the SQL equivalent of `rules.may`.
-
-An actor is a user with their roles and posts. A grant is a set of column values, such as an owner
-or a unit, that gives them access to a row. The workspace is the body being worked for: the council
-or the National Assembly delegation.
-"""
+"""Turns an access policy into a WHERE clause: the SQL equivalent of `rules.may`."""
 
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, FromClause, and_, false, func, or_, true
@@ -25,7 +20,6 @@ def permitted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[
 
 
 def _granted(actor: Actor, policy: Policy, table: FromClause) -> ColumnElement[bool]:
-    """Return the condition that a row matches one of the actor's grants."""
     granted = tuple(tuple(grant.items()) for grant in grants(actor, policy))
     return _matching(table, granted, bool(policy.delegation))
 

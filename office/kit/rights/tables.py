@@ -2,9 +2,6 @@
 
 Date ranges are inclusive and in Vietnam's time zone.
 `person` is an account id. Accounts are in the live database, so it has no foreign key.
-
-A post is a position in a unit, and a deputy stands in for its holder. A mandate is a delegate's
-time in office.
 """
 
 from datetime import date
@@ -65,8 +62,6 @@ post = Table(
 
 
 class HeldPost(Record, frozen=True):
-    """A post that a person holds in a unit."""
-
     stored_in = post
 
     id: int

@@ -3,8 +3,7 @@
 PostgreSQL has no BM25, and SQLite's reads every row that has any of the words. So both databases
 only list the rows of the question's rarest terms, and give the same results.
 
-A question is what the user typed, parsed into terms: words and pairs of neighbouring words. A
-term's postings are the ids of the rows that have it.
+A term's postings are the ids of the rows that have it.
 """
 
 import json
@@ -79,7 +78,6 @@ class VisibleRows:
         return found[:count]
 
     def _read(self, ids: list[int]) -> None:
-        """Load the rows of those ids that have not been loaded yet."""
         if new := [id for id in ids if id not in self._rows]:
             self._rows |= {id: [] for id in new}
             query = self._query.where(has_id(self._connection, self._id, new))
@@ -142,7 +140,6 @@ def _rarest(counts: dict[str, float]) -> list[str]:
 def _read_postings(
     connection: Connection, index: TermIndex, terms: list[str], first: int, last: int
 ) -> dict[str, list[int]]:
-    """Return the ids of the rows that have each term, the newest first."""
     sql = _POSTINGS[connection.dialect.name].format(index=index.full_text, table=index.table.name)
     values = {"terms": json.dumps(terms), "first": first, "last": last, "limit": MAX_POSTINGS}
     rows = connection.execute(sa.text(sql), values)
@@ -150,7 +147,6 @@ def _read_postings(
 
 
 def _load_statistics(connection: Connection, index: TermIndex, ids: range) -> Statistics:
-    """Return estimates of an index's size and common terms, from a cached sample."""
     table = index.table
     cache = _statistics.setdefault(connection.engine, {})
     key = table.name, ids.start, int(log(len(ids), GROWTH))

@@ -1,8 +1,4 @@
-"""Maintain and query the search index of the office's rows.
-
-A row's terms are one string with its words, without case and diacritics. A source is a kind of
-result that a feature package has registered. A hit is one result.
-"""
+"""Maintain and query the search index of the office's rows."""
 
 from collections.abc import Iterator, Sequence
 from functools import cache
@@ -52,7 +48,6 @@ def index(connection: Connection, table: Table, id: object) -> None:
 
 
 def index_new(connection: Connection, table: Table, rows: Sequence[Row[Any]]) -> None:
-    """Index newly inserted rows, in one statement where possible."""
     for source in _sources_of(table):
         if isinstance(source, OwnSearch):
             for row in rows:
@@ -63,7 +58,6 @@ def index_new(connection: Connection, table: Table, rows: Sequence[Row[Any]]) ->
 
 
 def _sources_of(table: Table) -> Iterator[OwnSearch | TableSearch]:
-    """Yield the search sources that index a table's rows."""
     for source in (source for slice_ in secrecy_slices() for source in slice_.search):
         if isinstance(source, OwnSearch) and table in source.indexers:
             yield source
@@ -200,7 +194,6 @@ def _matches(
 
 
 def _match_sqlite(terms: list[str], name: str) -> _Matches:
-    """Return SQLite's full-text table, its id column and the condition that has all terms."""
     fts = sa.table(name, sa.column("rowid"), sa.column(name))
     return fts, fts.c.rowid, fts.c[name].match(" ".join(f'"{term}"' for term in terms))
 

@@ -1,7 +1,4 @@
-"""Find the office's pages and actions by their names.
-
-A page's terms are the words of its names as the search index stores them.
-"""
+"""Find the office's pages and actions by their names."""
 
 from collections.abc import Iterator
 from functools import lru_cache, partial
@@ -66,7 +63,6 @@ def _rank(request: PageRequest, query: Query, entry: Entry) -> tuple[int, ...]:
 
 
 def _matching_paths(ranks: dict[str, tuple[int, ...]]) -> list[str]:
-    """Return the pages that have all words or a whole name, or else the best partial matches."""
     if paths := [path for path, (has_all, named, *_) in ranks.items() if has_all or named]:
         return paths
     paths = [path for path, (_, _, most_words, *_) in ranks.items() if most_words]
@@ -98,7 +94,6 @@ def _named_words(query: Query, name: str) -> int:
 
 
 def _session_name(request: PageRequest, path: str) -> str:
-    """Return the name of the session that a page belongs to, or ""."""
     rule = request.site.pages.rule_for(path)
     number = rule.session_in(path) if rule else None
     return distinct_names(request.site.sessions.outlines()).get(number, "") if number else ""

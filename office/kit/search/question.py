@@ -1,8 +1,4 @@
-"""Parse a question into weighted terms, of which a text needs only some.
-
-A question is what the user typed into a search box, as keywords or as a sentence. A folded word is
-one without case and diacritics.
-"""
+"""Parse a question into weighted terms, of which a text needs only some."""
 
 import re
 from collections.abc import Mapping
@@ -69,7 +65,6 @@ class Question(Struct, frozen=True, dict=True):
         return self.related | dict.fromkeys(self.terms, 1.0)
 
     def snippet(self, text: str) -> str:
-        """Return an excerpt of a text around its best match."""
         return snippet(self._marked_words(), text)
 
     def highlight(self, text: str) -> list[Piece]:
@@ -121,7 +116,6 @@ def parse_question(text: str, related_phrases: Mapping[str, float] | None = None
 
 
 def _other_spellings(words: list[str]) -> list[str]:
-    """Return the terms for the same words with i and y exchanged, abbreviated or written out."""
     phrase = f" {' '.join(words)} "
     terms = [spell(pair) for pair in pairs_of(words) for spell in (y_to_i, i_to_y)]
     for short, full in ABBREVIATIONS.items():

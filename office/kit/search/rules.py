@@ -2,8 +2,6 @@
 
 A text is indexed as its *terms*, one string with a space around each: the folded words in order,
 then the title's words prefixed with `§`, then the words that have diacritics, unfolded.
-
-To fold a word is to remove its case and diacritics.
 """
 
 import re
@@ -67,7 +65,6 @@ class Query(Struct, frozen=True):
 
 
 def clean_query(raw_query: str) -> str:
-    """Truncate a query and collapse its whitespace."""
     return " ".join(raw_query.split())[:MAX_QUERY_LENGTH].rstrip()
 
 
@@ -89,7 +86,6 @@ def parse(raw_query: str) -> Query:
 
 
 def terms_of(title: str, text: str) -> str:
-    """Return the index terms of a title and a text."""
     in_title = _WORD.findall(title)
     in_text = _WORD.findall(text)
     title_words = [*map(_fold_word, in_title)]
@@ -109,7 +105,6 @@ def terms_with_pairs(title: str, text: str) -> str:
 
 
 def pairs_of(words: list[str]) -> list[str]:
-    """Return a term for each two neighbouring words."""
     return [JOINT.join(pair) for pair in pairwise(words)]
 
 
@@ -144,7 +139,6 @@ def snippet(query: Query, text: str) -> str:
 
 
 def _spans(query: Query, text: str) -> list[tuple[int, int]]:
-    """Return the start and end of each run of matching words in a text."""
     spans: list[tuple[int, int]] = []
     in_run, words = False, set(query.words)
     for word in _WORD.finditer(text):
@@ -156,12 +150,10 @@ def _spans(query: Query, text: str) -> list[tuple[int, int]]:
 
 
 def folded_words(text: str) -> list[str]:
-    """Return a text's words in lower case and without diacritics."""
     return [*map(_fold_word, _WORD.findall(text))]
 
 
 def _accented(words: list[str]) -> list[str]:
-    """Return the distinct words that have diacritics, in a normalized spelling."""
     return sorted({_normalize_spelling(word) for word in set(words) if not word.isascii()})
 
 

@@ -1,8 +1,7 @@
 """Score a text's terms against a question with BM25.
 
-A question is what the user searched for. A folded word has no case or diacritics, and a pair is two
-neighbouring words. A text's terms are one string of three parts, separated by `GAP`: its title's
-folded words, its body's, and then its words with diacritics and its pairs.
+A text's terms are one string of three parts, separated by `GAP`: its title's folded words, its
+body's, and then its words with diacritics and its pairs.
 """
 
 from collections import Counter
@@ -58,7 +57,6 @@ class Scorer:
         return cls(question, counts, len(texts), mean_length(texts))
 
     def score(self, terms: str) -> float:
-        """Return the BM25 score of a text, given as its terms."""
         title, text, rest = terms.split(GAP, 2)
         words, is_asked = text.split(), self._words.__contains__
         counts = Counter(filter(is_asked, words))
@@ -137,10 +135,8 @@ class Scorer:
 
 
 def mean_length(texts: Sequence[str]) -> float:
-    """Return the mean number of words in the bodies of texts, given as their terms."""
     return sum(terms.split(GAP)[1].count(" ") - 1 for terms in texts) / max(len(texts), 1)
 
 
 def _phrase(term: str) -> str:
-    """Return a word or pair as it stands among a text's words, with a space on each side."""
     return f" {term.replace(JOINT, ' ')} "

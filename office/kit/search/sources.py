@@ -55,5 +55,4 @@ Source = TableSearch | ListSearch | OwnSearch
 
 
 def joined(*parts: str | None) -> str:
-    """Join the non-empty parts into the text of a hit."""
     return " · ".join(filter(None, parts))

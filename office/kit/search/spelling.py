@@ -36,10 +36,8 @@ def _expand(match: re.Match[str]) -> str:
 
 
 def y_to_i(folded: str) -> str:
-    """Write i for each final y that is interchangeable with it."""
     return _FINAL_Y.sub(r"\1i", folded)
 
 
 def i_to_y(folded: str) -> str:
-    """Write y for each final i that is interchangeable with it."""
     return _FINAL_I.sub(r"\1y", folded)

@@ -1,9 +1,4 @@
-"""The search results page, which ranks hits from every feature package.
-
-A source is one kind of result, such as a table. A hit's terms are its words as the index stores
-them. A workspace is the body whose data is searched: the council or the National Assembly
-delegation.
-"""
+"""The search results page, which ranks hits from every feature package."""
 
 import logging
 import re
@@ -44,8 +39,6 @@ log = logging.getLogger(__name__)
 
 
 class Result(Struct, frozen=True):
-    """A hit with its source's label and its rank."""
-
     kind: str
     hit: Hit
     rank: tuple[int, ...] = ()
@@ -54,15 +47,12 @@ class Result(Struct, frozen=True):
 
 
 class Results(Struct):
-    """Search results, and whether a limit or an error left them incomplete."""
-
     rows: list[Result] = []
     capped: bool = False
     failed: bool = False
 
 
 def search_page(request: PageRequest) -> Response:
-    """Render one page of results, with the count for each kind."""
     raw_query = clean_query(request.query.get("q", ""))
     query = parse(normalize_phone(raw_query) or raw_query)
     newest = request.query.get("order") == "newest"
@@ -115,7 +105,6 @@ def search(request: PageRequest, query: Query) -> Results:
 
 
 def _rank(source: Source, query: Query, hits: list[tuple[Hit, str]]) -> list[Result]:
-    """Return a source's hits as results, with the ranks that order them among all others."""
     if not (isinstance(source, OwnSearch) and source.ranked):
         return [Result(source.label, hit, query.rank(terms)) for hit, terms in hits]
     # The ranks only place these hits among those of other sources: the first gets the best.
@@ -129,7 +118,6 @@ def _rank(source: Source, query: Query, hits: list[tuple[Hit, str]]) -> list[Res
 
 
 def _sources(request: PageRequest) -> Iterator[tuple[str, Source]]:
-    """Yield each source with the workspaces in which it is searched."""
     shared = shared_slices() if serves_delegation(request) else []
     for slice_ in active_slices():
         yield from ((COUNCIL_WORK, source) for source in slice_.search)
@@ -161,7 +149,6 @@ def _hits(
 
 
 def _sort_key(newest: bool, row: Result) -> tuple[object, ...]:
-    """Return the key by which results are sorted in descending order: by day or by relevance."""
     day = (row.hit.day or date.min).toordinal()
     if newest:
         return day, row.rank

@@ -169,7 +169,6 @@ def clean(name: str, raw_value: object) -> Any:
 
 
 def choices(name: str) -> tuple[str, ...]:
-    """Return the values of a setting that is chosen from a list."""
     kind = _types()[name]
     if kind is bool:
         return ("true", "false")

@@ -1,8 +1,4 @@
-"""Read and write stored settings, and bring them into each kind of process.
-
-Stored settings are those that an administrator saves from the browser into the database. A fixed
-setting is one that the file, the environment or the command line decides instead.
-"""
+"""Read and write stored settings, and bring them into each kind of process."""
 
 import asyncio
 import json

@@ -1,9 +1,4 @@
-"""Finds the tables on a sheet: one below the other or side by side, each under its caption.
-
-A sheet is a worksheet, or a whole document. A block is one table found on it, and its caption is
-the lines of text above it. A record is a row of data, as opposed to a title or a heading. A prose
-row is a paragraph outside any table. The schema lists the kinds of table that an import expects.
-"""
+"""Finds the tables on a sheet: one below the other or side by side, each under its caption."""
 
 import re
 from dataclasses import dataclass, field
@@ -66,7 +61,6 @@ class Block:
         return " ".join(self.headings[column])
 
     def sample(self, column: int) -> list[str]:
-        """Return a column's non-empty texts in the first rows of the body."""
         rows = (row for row in self.body[:SAMPLE] if not self.sheet.rows[row].prose)
         return [text for row in rows if (text := self.sheet.texts(row).get(column))]
 
@@ -123,13 +117,11 @@ def find_blocks(sheet: Sheet, schema: Schema) -> list[Block]:
 
 
 def _has_names(sheet: Sheet, rows: list[int]) -> bool:
-    """Return whether more than a third of the records among these rows are people."""
     kinds = [kind for row in rows if (kind := classify_row(sheet, row))]
     return 3 * kinds.count("person") > len(kinds)
 
 
 def _is_heading_row(sheet: Sheet, row: int, schema: Schema) -> bool:
-    """Return whether a row holds the headings of one of the schema's tables."""
     texts = list(sheet.texts(row).values())
     if sheet.rows[row].prose or not texts or texts[0][0].isdigit():
         return False
@@ -138,7 +130,6 @@ def _is_heading_row(sheet: Sheet, row: int, schema: Schema) -> bool:
 
 
 def _is_header_of(table: Table, texts: list[str]) -> bool:
-    """Return whether a row's texts name enough of a table's fields to be its headings."""
     fields = {name for text in texts if (name := table.field_of(text))}
     exact = {name for text in texts if (name := table.exact(text))}
     dated = any(re.search(r"\d[/:h]\d", text) for text in texts[:3])
@@ -243,7 +234,6 @@ def _blocks_without_header(whole: Sheet, parts: list[list[int]], schema: Schema)
 
 
 def _first_cells(sheet: Sheet, rows: list[int]) -> int:
-    """Return the first row of several cells, or else the first below titles in capitals."""
     wide = (row for row in rows if len(sheet.texts(row)) > 1 and not sheet.rows[row].prose)
     small = (row for row in rows if not "".join(sheet.texts(row).values()).isupper())
     return next(wide, None) or next(small, rows[0])

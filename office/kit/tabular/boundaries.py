@@ -1,8 +1,4 @@
-"""Finds the boundaries between lists that have no headings.
-
-They are lists in an imported sheet. A record is a row of data, and a prose row is a paragraph
-outside any table.
-"""
+"""Finds the boundaries between lists that have no headings."""
 
 import re
 
@@ -16,7 +12,6 @@ RUN = 3  # consecutive rows of another kind that start a new list
 
 
 def is_data(texts: list[str]) -> bool:
-    """Return whether any of a row's texts is a number or a person, as no heading would be."""
     return any(text[0].isdigit() or is_person(text) for text in texts)
 
 
@@ -37,7 +32,6 @@ def classify_row(sheet: Sheet, row: int) -> str:
 
 
 def table_and_rest(sheet: Sheet, rows: list[int]) -> list[list[int]]:
-    """Split rows into a table's own, and the lists that follow it."""
     end = max(index for index, row in enumerate(rows) if not sheet.rows[row].prose) + 1
     if sum(bool(classify_row(sheet, row)) for row in rows[end:]) < RUN:
         return split_lists(sheet, rows)

@@ -52,7 +52,6 @@ def tidy(text: str) -> str:
 
 
 def is_untidy(value: object) -> bool:
-    """Return whether a text has decomposed accents, no-break spaces or invisible characters."""
     if not isinstance(value, str):
         return False
     return tidy(value) != " ".join(re.split(r"[ \t\r\n]+", value.strip(" \t\r\n")))
@@ -70,7 +69,6 @@ def format_value(value: object) -> str:
 
 
 def abbreviate_value(value: object) -> str:
-    """Shorten a value for quoting in a message."""
     text = tidy(str(value)) if isinstance(value, str | int | float | date | time) else "…"
     return text if len(text) <= 60 else f"{text[:59]}…"
 

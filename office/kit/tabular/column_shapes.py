@@ -1,8 +1,4 @@
-"""Guesses a column's field from its cells when its heading is not recognised.
-
-A block is a table found in an imported file, and `table` is the schema of its kind. A shape is what
-a field's cells look like, such as a number, a day or a person's name.
-"""
+"""Guesses a column's field from its cells when its heading is not recognised."""
 
 import re
 from collections.abc import Callable
@@ -64,5 +60,4 @@ def _may_be_name(text: str) -> bool:
 
 
 def mostly(fits: Callable[[str], object], texts: list[str]) -> bool:
-    """Return whether more than half of the texts pass a test."""
     return 2 * sum(bool(fits(text)) for text in texts) > len(texts)

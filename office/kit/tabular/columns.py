@@ -1,9 +1,4 @@
-"""Maps a table's columns to fields.
-
-A block is a table found in an imported file, and `table` is the schema of its kind. A layout is a
-mapping saved from an earlier import. Tick columns give one field a column for each value. A
-question is shown to the clerk in the preview; `put_question` returns its answer or its default.
-"""
+"""Maps a table's columns to fields."""
 
 from collections.abc import Container
 
@@ -126,7 +121,6 @@ def assign_columns(block: Block, findings: Findings, ticks: dict[int, TickColumn
 
 
 def _uncertain_fields(block: Block, table: Table, fields: dict[int, str]) -> dict[int, str]:
-    """Return likely fields for the columns that have none, by spelling, ticks or shape."""
     alike = {
         table.like(block.heading(column)): column
         for column in block.headings
@@ -159,7 +153,6 @@ def _uncertain_fields(block: Block, table: Table, fields: dict[int, str]) -> dic
 
 
 def _question(block: Block, table: Table, column: int, likely: str) -> Question:
-    """Return the question which field a column holds, with `likely` as its default answer."""
     fields = dict.fromkeys((likely, *table.needed))
     return Question(
         id=block.column_id(column),
@@ -177,7 +170,6 @@ def _question(block: Block, table: Table, column: int, likely: str) -> Question:
 
 
 def _column_problems(block: Block, table: Table) -> list[Problem]:
-    """Return a problem for each column that is missing, hidden, repeated or unknown."""
     sheet = block.sheet.name
     row = block.top
     problems = [

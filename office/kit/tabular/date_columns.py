@@ -1,8 +1,4 @@
-"""Decides for a whole column whether the day or the month comes first, or asks.
-
-A block is a table found in an imported file. Questions are shown to the clerk in the preview. A
-row's `why` is the reason for which it is left out.
-"""
+"""Decides for a whole column whether the day or the month comes first, or asks."""
 
 import re
 from collections import defaultdict
@@ -104,7 +100,6 @@ def _parse_serial(value: object) -> object:
 
 
 def _first_two_numbers(value: object) -> tuple[int, int] | None:
-    """Return a date's first two numbers as they are written, or None if it is no date."""
     if isinstance(value, str):
         match = _DATE.search(format_value(value))
         return (int(match[1]), int(match[3])) if match else None
@@ -150,7 +145,6 @@ def _only_months_differ(column: _Column) -> bool:
 
 
 def _ambiguous(column: _Column, rows: list[Row]) -> dict[Row, tuple[int, int]]:
-    """Return the rows whose date is another valid date with day and month swapped."""
     pairs = ((row, _first_two_numbers(row.value(column.name))) for row in rows)
     return {row: pair for row, pair in pairs if pair and 0 < min(pair) < max(pair) <= 12}
 
@@ -178,7 +172,6 @@ def _ask(column: _Column, rows: list[Row], about: str, *, hold: bool) -> str:
 
 
 def _swap(row: Row, name: str) -> None:
-    """Exchange day and month in one of a row's fields."""
     value = row.value(name)
     if isinstance(value, str):
         row.put(name, _DATE.sub(r"\3/\1/\4", value))

@@ -1,9 +1,4 @@
-"""Excludes rows that are not records: totals, signatures, remarks and struck-out rows.
-
-A block is a table found in an imported file, and a record is a row of data. A row's `why` is the
-reason for which it is left out. `row.doubt` asks the clerk whether to keep it, with the default
-answer first.
-"""
+"""Excludes rows that are not records: totals, signatures, remarks and struck-out rows."""
 
 import re
 
@@ -41,12 +36,10 @@ def exclude_non_records(block: Block) -> None:
 
 
 def _ends_footer(row: Row, footer: str) -> bool:
-    """Return whether a row is no longer part of the remarks or signatures above it."""
     return not _is_listed(row) if footer == "remark" else _is_full(row)
 
 
 def _skip_reason(row: Row) -> str:
-    """Return why a row is no record, such as `total` or `signature`, or "" if it may be one."""
     first = split_marker(row.texts[0])[1] if row.texts else ""
     if len(row.texts) > 1 and all(map(_COLUMN_NUMBER.fullmatch, row.texts)):
         return "headings"
@@ -68,14 +61,12 @@ def _skip_reason(row: Row) -> str:
 
 
 def _is_example(row: Row) -> bool:
-    """Return whether a row is the example that the template came with."""
     same = (row.written(field) in level_variants(text) for field, text in row.rules.example.items())
     is_labelled = bool(row.rules.example and search_words(COMMON.example, row.written("note")))
     return is_labelled and all(same)
 
 
 def _is_signature(row: Row) -> bool:
-    """Return whether a row belongs to the signatures: a dateline, a signer's post or the like."""
     marked = [bool(search_words(COMMON.signature, text) or is_dateline(text)) for text in row.texts]
     posts = all(
         search_words(COMMON.signer, text) and (text.isupper() or row.key) for text in row.texts
@@ -84,13 +75,11 @@ def _is_signature(row: Row) -> bool:
 
 
 def _is_full(row: Row) -> bool:
-    """Return whether a row looks like a record rather than the names under a signature."""
     figures = len(row.texts) > 1 and any(text[0].isdigit() for text in row.texts)
     return bool(row.key) and not row.across and (row.numbered or figures)
 
 
 def _is_listed(row: Row) -> bool:
-    """Return whether a row is a single text with a list's marker, as the lines of a remark are."""
     return len(row.texts) == 1 and bool(
         split_marker(row.texts[0])[0] or re.search(r"[-.)]$", row.written("order"))
     )

@@ -1,8 +1,4 @@
-"""Collects the problems and questions of one import run, with the clerk's decisions.
-
-A problem is an error, warning or note. A question asks the clerk, in the preview, to choose between
-readings. The decisions are the answers and corrections so far; the file is read again with them.
-"""
+"""Collects the problems and questions of one import run, with the clerk's decisions."""
 
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
@@ -19,8 +15,6 @@ if TYPE_CHECKING:
 
 @dataclass
 class Findings:
-    """What one reading of a file has found so far, and the decisions that it applies."""
-
     schema: Schema
     decisions: Decisions
     problems: list[Problem] = field(default_factory=list)
@@ -43,7 +37,6 @@ class Findings:
         return answer or question.choices[0].value
 
     def review(self) -> Review:
-        """Return the tables, rows and questions for the preview."""
         # The parts of a row are made later than the rows below it.
         places = {row.id: index for index, row in enumerate(self.rows)}
         rows = sorted(self.rows, key=lambda row: places[row.whole_id])
@@ -60,5 +53,4 @@ def choices(*values: str) -> tuple[Choice, ...]:
 
 
 def literal_choice(value: str, label: str) -> Choice:
-    """Return an answer whose label comes from the file or the schema."""
     return Choice(value, "office.answer.quoted", {"label": label})

@@ -12,7 +12,6 @@ class Moment(Struct, frozen=True, array_like=True):
     hour: time | None = None
 
     def native(self) -> date | time | None:
-        """Return the value as a `datetime`, `date` or `time`."""
         if self.day and self.hour:
             return datetime.combine(self.day, self.hour)
         return self.day or self.hour
@@ -60,6 +59,5 @@ class Grid(Struct, frozen=True, kw_only=True):
 
 
 def column_letter(column: int) -> str:
-    """Return a column's spreadsheet letters, such as `AB`."""
     before, last = divmod(column, 26)
     return (column_letter(before - 1) if before else "") + chr(ord("A") + last)

@@ -6,7 +6,6 @@ from office.kit.tabular.review import Question
 
 
 def format_location(problem: Problem | Question, language: str) -> str:
-    """Return a problem's location, or "" if it concerns the whole file."""
     where = {"sheet": problem.sheet, "row": problem.row, "column": problem.column}
     if problem.row and problem.column and problem.cell:
         return text(language, "office.import.at_cell", cell=problem.cell, **where)
@@ -20,7 +19,6 @@ def format_location(problem: Problem | Question, language: str) -> str:
 
 
 def format_problem(problem: Problem, language: str) -> str:
-    """Return a problem's message."""
     defaults: dict[str, str | int] = {"sheet": problem.sheet, "cell": problem.cell, "value": ""}
     values = {**defaults, **problem.values}
     if kind := problem.values.get("kind"):
@@ -29,5 +27,4 @@ def format_problem(problem: Problem, language: str) -> str:
 
 
 def format_severity(problem: Problem, language: str) -> str:
-    """Return the label of a problem's severity."""
     return text(language, f"office.import.severity_{problem.severity}")

@@ -1,7 +1,4 @@
-"""Finds the columns over which a person's name is split.
-
-A block is a table found in an imported file, and `table` is the schema of its kind.
-"""
+"""Finds the columns over which a person's name is split."""
 
 from office.kit.tabular.blocks import Block
 from office.kit.tabular.column_shapes import mostly
@@ -17,7 +14,6 @@ _FAMILY_PART, _MIDDLE_PART, _OTHER = range(3)
 
 
 def part_of_name(block: Block, column: int) -> int:
-    """Return a sort key that puts the family name first, and the middle name next."""
     heading = unbracketed("".join(block.headings[column][-1:]))
     return next((at for at, words in enumerate(_PARTS) if search_words(words, heading)), _OTHER)
 
@@ -51,7 +47,6 @@ def split_name_fields(block: Block, table: Table, fields: dict[int, str]) -> dic
 
 
 def _is_headed(block: Block, column: int, pattern: str) -> bool:
-    """Return whether a column exists and its heading matches a pattern."""
     return column in block.headings and bool(search_words(pattern, block.heading(column)))
 
 

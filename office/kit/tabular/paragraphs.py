@@ -92,7 +92,6 @@ def paragraph_table(sheet: Sheet, table: Table) -> Block | None:
 
 
 def _line(number: int, whole: str) -> _Line:
-    """Split a paragraph into the style of its list marker and its text."""
     for name, pattern in (*_MARKERS.items(), ("", MARKER)):
         if (match := pattern.match(whole)) and re.search(r"\w", whole[match.end() :]):
             style = match[1].rstrip(". ")
@@ -119,19 +118,15 @@ def _start(lines: list[_Line], rules: Paragraphs) -> int:
 
 
 def _is_title(text: str) -> bool:
-    """Return whether a text looks like a title: short, capitalised and without a full stop."""
     return text[:1].isupper() and text[-1].isalpha() and len(text.split()) < 8
 
 
 def _closes(line: _Line) -> bool:
-    """Return whether a line ends the list: "Trên đây là …", a dateline or a signature."""
     closing = search_words(f"^trên đây|{COMMON.signature}", line.text) or is_dateline(line.text)
     return not line.style and bool(closing)
 
 
 class _Parser:
-    """Sorts a report's paragraphs into headings and records, one line at a time."""
-
     def __init__(self, rules: Paragraphs) -> None:
         self.rules = rules
         self.headings: list[_Line] = []
@@ -181,7 +176,6 @@ class _Parser:
         )
 
     def _continues(self, line: _Line, record: _Record) -> bool:
-        """Return whether a line belongs to the open record instead of beginning another."""
         if line.style and (line.style == record.style or line.style in self._outer):
             return False
         if search_words(self.rules.opening, line.text):
@@ -194,7 +188,6 @@ class _Parser:
         return not line.style or not (asks or "1" in line.style)
 
     def _begin(self, line: _Line) -> None:
-        """Begin a record at a line, and note it as doubtful if it does not read like one."""
         text = f"{self._lead_in.text} {line.text}" if self._lead_in else line.text
         # Under another kind of marker it may be a part of the record above.
         restyled = self._open and line.style != self._open.style and line.style not in self._outer

@@ -1,7 +1,4 @@
-"""Makes columns of a list that was typed as paragraphs: number, hours, text.
-
-A grid is one sheet of an imported file. A prose row in it is a paragraph outside any table.
-"""
+"""Makes columns of a list that was typed as paragraphs: number, hours, text."""
 
 from msgspec.structs import replace
 
@@ -37,7 +34,6 @@ def cells_of(line: str) -> tuple[str, str, str] | None:
 
 
 def _split(row: GridRow, hours: str) -> GridRow:
-    """Return a paragraph as a row of number, hours and text, or unchanged if it is in no list."""
     line = " ".join(map(format_value, row.values)).strip()
     marker, line_hours, rest = cells_of(line) or ("", "", line)
     if not (hours or cells_of(line)):

@@ -1,8 +1,4 @@
-"""Reads the tables of a file's sheets according to an import's schema.
-
-A grid is one sheet, and a block is one table found on it. The schema lists the kinds of table that
-the import expects. `findings` collects the problems and the questions for the clerk.
-"""
+"""Reads the tables of a file's sheets according to an import's schema."""
 
 from collections.abc import Iterable
 
@@ -67,7 +63,6 @@ def _lines(block: Block) -> list[str]:
 
 
 def _read(block: Block, findings: Findings) -> None:
-    """Assign a table's columns to fields and, if no needed one is missing, build its rows."""
     ticks = tick_columns(block, findings.schema.tables[block.table])
     assign_columns(block, findings, ticks)
     if not findings.schema.tables[block.table].missing(set(block.fields.values())):
@@ -77,7 +72,6 @@ def _read(block: Block, findings: Findings) -> None:
 
 
 def _sheet_problems(grid: Grid) -> list[Problem]:
-    """Return the notes that a sheet was converted from an old font, or is hidden."""
     problems = [
         Problem(key="office.import.recoded", sheet=grid.name, values={"value": encoding})
         for encoding in grid.recoded
@@ -86,7 +80,6 @@ def _sheet_problems(grid: Grid) -> list[Problem]:
 
 
 def _summarize(block: Block, *, tabular: bool) -> SeenTable:
-    """Describe a table and its columns for the preview."""
     aside = {row.number for row in block.rows if row.why == "headings"}  # (1) (2) (3)
     fullest = sorted(
         block.body[:SAMPLE], key=lambda row: (row in aside, -len(block.sheet.texts(row)))

@@ -1,8 +1,4 @@
-"""Builds rows of fields from a table's cells.
-
-A block is a table found in an imported file, and a record is one item of data in it. The field
-`order` is the row's running number.
-"""
+"""Builds rows of fields from a table's cells."""
 
 import re
 
@@ -23,7 +19,6 @@ _DITTO_SIGNS = {'"', "''", "”", "“", "〃", "//", '-"-'}
 
 
 def build_rows(block: Block, findings: Findings) -> list[Row]:
-    """Return a table's rows that are not blank, each with its cells by field."""
     table = findings.schema.tables[block.table]
     sheet = block.sheet
     columns: dict[str, list[int]] = {}
@@ -48,12 +43,10 @@ def build_rows(block: Block, findings: Findings) -> list[Row]:
 
 
 def _is_index(block: Block, column: int, text: str) -> bool:
-    """Return whether a cell holds only the row's number."""
     return block.fields.get(column) == "order" and bool(_INDEX.fullmatch(text))
 
 
 def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
-    """Return whether a row holds nothing but its number, as in a form that nobody filled in."""
     formulas = block.sheet.rows[number].formulas
     unknown = (column for column in formulas if block.sheet.value(number, column) is None)
     if any(block.fields.get(column, "order") != "order" for column in unknown):
@@ -62,7 +55,6 @@ def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
 
 
 def _is_across(block: Block, number: int, texts: dict[int, str]) -> bool:
-    """Return whether a row is one text across several fields, as a section's heading is."""
     areas = filter(None, (block.sheet.area(number, column) for column in texts))
     covered = (
         {field for column, field in block.fields.items() if area.left <= column <= area.right}
@@ -122,7 +114,6 @@ def part_of(row: Row, number: int, cells: dict[str, Cell]) -> Row:
 
 
 def read_labelled_record(sheet: Sheet, key: str, findings: Findings) -> dict[str, Cell]:
-    """Return the one record of a sheet with labels on the left and their values beside them."""
     fields: dict[str, Cell] = {}
     for number in sheet.rows:
         for column, label in list(sheet.texts(number).items())[:1]:

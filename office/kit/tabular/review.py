@@ -2,8 +2,6 @@
 
 A result changes only by reading again with other decisions. Ids are derived from positions in the
 files, so they are stable between runs.
-
-A table's signature is a hash of its title and headings, by which a later file's is recognized.
 """
 
 from msgspec import Struct
@@ -82,7 +80,6 @@ class SeenTable(Struct, frozen=True, kw_only=True):
     why: str = ""
 
     def layout(self) -> Layout:
-        """Return this table's kind and columns, to remember for later files."""
         return Layout(self.table, {column.letter: column.field for column in self.columns})
 
 

@@ -1,8 +1,6 @@
 """An imported row, whose accessors parse fields and record problems.
 
-A record is a row that holds data to import. A problem is an error, warning or note. A question is
-shown to the clerk in the preview; until it is answered, its first choice applies. `about` names a
-question's kind and its text.
+`about` names a question's kind and its text.
 """
 
 import re
@@ -23,8 +21,6 @@ MOST_SHARED_QUESTIONS = 60  # of one kind
 
 
 class Cell(Struct, frozen=True):
-    """A value with its address (`G14`) and its column's heading."""
-
     value: object
     address: str = ""
     heading: str = ""
@@ -72,7 +68,6 @@ class Row:
 
     @property
     def rules(self) -> Table:
-        """The schema of this row's table."""
         return self.findings.schema.tables[self.table]
 
     @property
@@ -82,7 +77,6 @@ class Row:
 
     @property
     def key(self) -> str:
-        """Return the text that identifies this record, such as a name or title."""
         return next(filter(None, map(self.written, self.key_fields)), "")
 
     @property
@@ -96,7 +90,6 @@ class Row:
         return self.answer == KEEP or self.answer in self.findings.schema.tables
 
     def put(self, field: str, value: object) -> None:
-        """Replace a field's value."""
         self.fields[field] = replace(self.fields.get(field, Cell(None)), value=value, formula=False)
 
     def fill(self, field: str, value: object) -> None:
@@ -112,7 +105,6 @@ class Row:
     def put_question(
         self, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
     ) -> str:
-        """Attach a question to a cell, and return its answer or default."""
         question = self._question(about, field, offered, values)
         return self.findings.put_question(replace(question, id=f"{self.id}.{about}"))
 
@@ -148,7 +140,6 @@ class Row:
     def _question(
         self, about: str, field: str, offered: tuple[Choice, ...], values: dict[str, str | int]
     ) -> Question:
-        """Build a question about one cell, with its position and a quotation of its text."""
         return Question(
             id=self.id,
             key=f"office.ask.{about}",
@@ -166,7 +157,6 @@ class Row:
         )
 
     def seen(self) -> SeenRow:
-        """Return the row as the preview shows it."""
         return SeenRow(
             id=self.id,
             sheet=self.sheet,
@@ -180,7 +170,6 @@ class Row:
         )
 
     def report_formulas(self) -> None:
-        """Report each cell that holds a formula, as an error if no result was saved."""
         for field, cell in self.fields.items():
             if field != "order" and cell.formula:
                 empty = cell.value is None
@@ -188,14 +177,12 @@ class Row:
                 self.report(key, field, value=cells.abbreviate_value(cell.value))
 
     def report_untidy(self) -> None:
-        """Report the fields in which invisible characters or accents were normalised."""
         untidy = [name for name, cell in self.fields.items() if cells.is_untidy(cell.value)]
         if untidy:
             columns = ", ".join(self.heading(name) for name in untidy)
             self.report("office.import.tidied", columns=columns)
 
     def heading(self, field: str) -> str:
-        """Return a column's heading as the file has it, or as a template would."""
         cell = self.fields.get(field)
         return (cell and cell.heading) or self.rules.heading_of(field)
 
@@ -221,23 +208,19 @@ class Row:
             self.findings.problems.append(problem)
 
     def is_unclear(self, field: str) -> bool:
-        """Return whether a cell waits for the clerk to say what it means."""
         return any(
             problem.field == field and problem.key in UNCLEAR_CELLS for problem in self.problems
         )
 
     def has(self, field: str) -> bool:
-        """Return whether a field holds anything."""
         return self.value(field) not in (None, "")
 
     def value(self, field: str) -> object:
-        """Return a field's value, tidied if it is a text, or None."""
         cell = self.fields.get(field)
         value = cell.value if cell else None
         return cells.tidy(value) if isinstance(value, str) else value
 
     def _read[T](self, field: str, parse: Callable[[object], tuple[T, str | None]]) -> T:
-        """Parse a field, and report the parser's problem if it has one."""
         value = self.value(field)
         parsed, problem = parse(value)
         if problem:
@@ -245,7 +228,6 @@ class Row:
         return parsed
 
     def text(self, field: str) -> str:
-        """Parse a field as text, and report any problem."""
         return self._read(field, cells.as_text)
 
     def written(self, field: str) -> str:
@@ -253,7 +235,6 @@ class Row:
         return cells.format_value(self.value(field))
 
     def lines(self, field: str) -> list[str]:
-        """Return the lines of a field that are not empty."""
         value = self.fields.get(field, Cell(None)).value
         lines = value.splitlines() if isinstance(value, str) else [self.written(field)]
         return list(filter(None, map(cells.tidy, lines)))
@@ -266,7 +247,6 @@ class Row:
         return text
 
     def whole(self, field: str) -> int | None:
-        """Parse a field as a whole number."""
         return self._read(field, cells.as_integer)
 
     def ordinal(self, field: str) -> int | None:
@@ -277,7 +257,6 @@ class Row:
         return self._read(field, cells.as_date)
 
     def clock(self, field: str) -> time | None:
-        """Parse a field as a time of day."""
         return self._read(field, cells.as_time)
 
     def minutes(self, field: str) -> int | None:

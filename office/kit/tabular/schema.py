@@ -1,7 +1,4 @@
-"""An import's schema: its tables, their columns and the words that identify them.
-
-A record is a row of data. A question is put to the clerk in the import's preview.
-"""
+"""An import's schema: its tables, their columns and the words that identify them."""
 
 from difflib import get_close_matches
 from functools import cached_property
@@ -64,13 +61,11 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
         return short | {normalize_text(name): field for name, field in pairs}
 
     def exact(self, heading: str) -> str | None:
-        """Return the field that has exactly this heading, apart from case, accents and brackets."""
         return self.headings.get(normalize_text(heading)) or self.headings.get(
             normalize_text(unbracketed(heading))
         )
 
     def field_of(self, heading: str) -> str | None:
-        """Return the field that a heading means, however it is spelt."""
         if len(heading) > LONGEST_HEADING:
             return None
         hinted = (
@@ -86,7 +81,6 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
         return self.headings[close[0]] if close else None
 
     def heading_of(self, field: str) -> str:
-        """Return the heading that a template gives a field."""
         return self.columns.get(field, (field,))[0]
 
     def check_length(self, count: int) -> None:
@@ -112,7 +106,6 @@ class Schema(Struct, frozen=True, forbid_unknown_fields=True):
     unbroken: bool = False  # a table runs to the next headings, even if cells look like people
 
     def named(self, sheet: str) -> str | None:
-        """Return the table whose name exactly matches the sheet's."""
         for key, table in self.tables.items():
             if search_words(f"^({'|'.join(map(canonical_words, (key, *table.names)))})$", sheet):
                 return key

@@ -1,9 +1,4 @@
-"""Identifies each table's kind, and chooses among several tables of one kind.
-
-A block is a table found in an imported file, and its kind is one of the schema's tables. Its `form`
-is its headings, and it is `announced` if a title or sheet name gave its kind. A layout is a kind
-saved from an earlier import. An edition is a number in a title that grows from file to file.
-"""
+"""Identifies each table's kind, and chooses among several tables of one kind."""
 
 from office.kit.tabular.blocks import Block
 from office.kit.tabular.column_shapes import guess_fields
@@ -56,7 +51,6 @@ def _is_misnamed(block: Block, blocks: list[Block], schema: Schema) -> bool:
 
 
 def _matching_tables(block: Block, schema: Schema) -> dict[str, int]:
-    """Return the kinds whose required columns are present, with their number of matches."""
     fields = {
         key: set(match_headings(block, table).values()) for key, table in schema.tables.items()
     }
@@ -69,7 +63,6 @@ def _matching_tables(block: Block, schema: Schema) -> dict[str, int]:
 
 
 def _identify(block: Block, above: Block | None, findings: Findings) -> None:
-    """Set a block's kind from a saved layout, its sheet, its title, the table above or headings."""
     schema = findings.schema
     fitting = _matching_tables(block, schema)
     by_name = schema.named(block.sheet.name)
@@ -103,7 +96,6 @@ def _is_titled(block: Block, table: Table, *, below: bool) -> bool:
 
 
 def _likely_fields(block: Block, table: Table) -> dict[int, str]:
-    """Return the fields by column: by heading and, if a required one is missing, by guessing."""
     fields = match_headings(block, table)
     return (
         fields | guess_fields(block, table, fields)
@@ -130,7 +122,6 @@ def _by_content(block: Block, schema: Schema, identified: set[str]) -> str:
 
 
 def _choose(rivals: list[Block], findings: Findings) -> None:
-    """Keep the likeliest of several tables of one kind, and keep, skip or ask about each other."""
     schema = findings.schema
     key = rivals[0].table
     table = schema.tables[key]
@@ -154,7 +145,6 @@ def _choose(rivals: list[Block], findings: Findings) -> None:
 
 
 def _rank(block: Block, schema: Schema, newest: list[int]) -> tuple[int, ...]:
-    """Return a sort key that puts the most likely table first."""
     name = block.sheet.name
     table = schema.tables[block.table]
     return (
@@ -178,21 +168,18 @@ def _edition(block: Block, schema: Schema) -> list[int]:
 
 
 def _is_older(block: Block, schema: Schema, newest: list[int]) -> bool:
-    """Return whether a block has a lower edition number than the newest of its kind."""
     return any(
         0 < edition < last for edition, last in zip(_edition(block, schema), newest, strict=True)
     )
 
 
 def _is_foreign(block: Block, table: Table) -> bool:
-    """Return whether a block's sheet or caption says that it only looks like this table."""
     return any(
         search_words(table.foreign, line) for line in (block.sheet.name, *block.caption[-3:])
     )
 
 
 def _is_part(block: Block, table: Table) -> bool:
-    """Return whether a block's sheet or caption says that it holds only a part of the table."""
     return bool(
         search_words(table.part, block.sheet.name)
         or search_words("^tổ", "".join(block.caption[-1:]))
@@ -200,7 +187,6 @@ def _is_part(block: Block, table: Table) -> bool:
 
 
 def _keys(block: Block, table: Table) -> set[str]:
-    """Return the normalized texts that identify a block's records, for comparing two blocks."""
     key_fields = {*table.needed[:1], *table.instead.values()}
     columns = [
         column for column, field in _likely_fields(block, table).items() if field in key_fields
@@ -238,7 +224,6 @@ def _skip_reason(block: Block, best: Block, table: Table, read: set[str]) -> tup
 
 
 def _ask_about_table(block: Block, best: Block, likely: str, findings: Findings) -> str:
-    """Ask which kind a block is, and return the answer or the default."""
     tables = findings.schema.tables
     if layout := findings.decisions.layouts.get(block.signature):
         likely = layout.table if layout.table in tables else SKIP

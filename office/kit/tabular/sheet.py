@@ -23,13 +23,11 @@ class Sheet:
                 self._areas.setdefault(row, []).append(area)
 
     def value(self, row: int, column: int) -> object:
-        """Return a cell's value, with dates and times as Python's own types, or None if empty."""
         values = self.rows[row].values if row in self.rows else ()
         value = values[column] if column < len(values) else None
         return value.native() if isinstance(value, Moment) else value
 
     def texts(self, row: int) -> dict[int, str]:
-        """Return the cells of a row that hold something, by their column."""
         if row not in self._texts:
             width = len(self.rows[row].values) if row in self.rows else 0
             cells = (format_value(self.value(row, column)) for column in range(width))
@@ -37,13 +35,11 @@ class Sheet:
         return self._texts[row]
 
     def area(self, row: int, column: int) -> Area | None:
-        """Return the merged area that covers a cell, or None."""
         return next(
             (area for area in self._areas.get(row, ()) if area.left <= column <= area.right), None
         )
 
     def covering(self, row: int, column: int) -> str:
-        """Return a cell's text, or that of the merged area that covers it."""
         area = self.area(row, column)
         row, column = (area.top, area.left) if area else (row, column)
         return self.texts(row).get(column, "")

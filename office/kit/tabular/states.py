@@ -211,7 +211,6 @@ def read_state(text: str, today: date = date.max, *, is_heading: bool = False) -
 
 
 def _scan(cell: CellText) -> Iterator[_Phrase]:
-    """Yield the longest phrase at each word that no earlier phrase covers."""
     end = 0
     for word in re.finditer(r"\w+", cell.bare[:_LONGEST]):
         if word.start() < end:
@@ -276,7 +275,6 @@ def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> b
 
 
 def _is_plain(phrase: _Phrase, cell: CellText) -> bool:
-    """Return whether a phrase surely names a stage, even in a heading about anything else."""
     words = cell.bare[phrase.start : phrase.end]
     if phrase.kind in DONE and (" " in words or words == "xong"):
         return True

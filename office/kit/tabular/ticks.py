@@ -1,7 +1,4 @@
-"""Reads a field that has one column for each of its values, with a tick in one of them.
-
-A block is a table found in an imported file, and `table` is the schema of its kind.
-"""
+"""Reads a field that has one column for each of its values, with a tick in one of them."""
 
 import re
 from collections import Counter
@@ -24,7 +21,6 @@ class TickColumn(NamedTuple):
 
 
 def tick_columns(block: Block, table: Table) -> dict[int, TickColumn]:
-    """Find columns whose heading is a field's value, or lies under the field's heading."""
     columns: dict[int, TickColumn] = {}
     if not table.ticks:
         return columns
@@ -87,7 +83,6 @@ def _text(block: Block, row: int, column: int) -> str:
 
 
 def _is_ticked(text: str) -> bool | None:
-    """Return whether a cell is ticked, or None if it holds something else than a yes or no."""
     if text.lower() in _TICKS or text in _EMPTY_BOXES:
         return text not in _EMPTY_BOXES
     ticked, problem = as_flag(text.removesuffix("\ufe0f"))

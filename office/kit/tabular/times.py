@@ -67,7 +67,6 @@ class ExtractedTimes(Struct, frozen=True, kw_only=True):
 
 
 def extract_times(text: str) -> ExtractedTimes:
-    """Return the day, part of the day, hours and duration that a text mentions."""
     day, rest = _take_day(in_figures(text))
     rest = re.sub(r"^(\d\d?)(?=\s?[-–]\s?\d\d?\s?[hg])", r"\1h", rest)  # `8-9h`
     hours = filter(None, map(_hour, HOUR.finditer(rest)))
@@ -89,7 +88,6 @@ def in_figures(text: str) -> str:
 
 
 def _take_day(text: str) -> tuple[tuple[int, int, int] | None, str]:
-    """Return a text's day, month and year, or None, and the text without its dates."""
     text, lunar = LUNAR_DATE.subn(" ", text)
     for form in _DAY:
         if match := form.search(text):

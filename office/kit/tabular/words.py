@@ -77,22 +77,18 @@ def search_words(pattern: str, text: str) -> re.Match[str] | None:
 
 @cache
 def _compiled(pattern: str, bare: bool) -> re.Pattern[str]:
-    """Compile a pattern for whole words, without its accents if `bare`."""
     return re.compile(rf"\b(?:{fold(pattern) if bare else pattern})\b")
 
 
 def first_matching_key(patterns: dict[str, str], text: str) -> str | None:
-    """Return the key of the first pattern that matches."""
     return next((key for key, pattern in patterns.items() if search_words(pattern, text)), None)
 
 
 def unbracketed(text: str) -> str:
-    """Return a text without its parts in round brackets."""
     return re.sub(r"\([^()]*\)", " ", text).strip()
 
 
 def split_marker(text: str) -> tuple[str, str]:
-    """Return a line's number or dash, and the rest."""
     match = MARKER.match(text)
     return (match[1], text[match.end() :]) if match else ("", text)
 

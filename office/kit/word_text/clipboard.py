@@ -28,7 +28,6 @@ def write_equations(source: str) -> str:
 
 
 def _equation(source: str) -> str:
-    """Return one equation as a line of text, or a note if that is impossible."""
     root = Element("")
     try:
         _copy_math(fragment_fromstring(f"<div>{source}</div>", create_parent=True), root)
@@ -38,7 +37,6 @@ def _equation(source: str) -> str:
 
 
 def _copy_math(source: HtmlElement, target: Element) -> None:
-    """Rebuild the equation as a file holds it, without the HTML that Word mixes into it."""
     for node in source.iterchildren("*"):
         if node.tag == "m:r":
             kept = node.xpath(".//text()[not(ancestor::del)]")
@@ -72,7 +70,6 @@ def decode_fonts(document: HtmlElement) -> None:
 
 
 def _texts(document: HtmlElement) -> Iterator[tuple[HtmlElement, str, str]]:
-    """Yield each piece of text as its element, the attribute ("text" or "tail") and its font."""
     rules = {name: font for name, body in style_rules(document) if (font := _family(body))}
     fonts: dict[HtmlElement, str] = {}
     for element in document.iter():
@@ -86,7 +83,6 @@ def _texts(document: HtmlElement) -> Iterator[tuple[HtmlElement, str, str]]:
 
 
 def _own_font(element: HtmlElement, rules: dict[str, str]) -> str:
-    """Return the font that an element sets by its style, `face` or a style rule, or ""."""
     name = element.get("class", "").lower()
     by_rule = (rules.get(key, "") for key in (f"{element.tag}.{name}", f".{name}", element.tag))
     face: str = element.get("face", "").partition(",")[0]

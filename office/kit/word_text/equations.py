@@ -29,7 +29,6 @@ def linear(equation: Element) -> str:
 
 
 def _row(parent: Element) -> str:
-    """Write an element's children in a row, with brackets where they would run together."""
     written = [(node.tag, text) for node in parent if (text := _write(node))]
     row = ""
     for index, (tag, text) in enumerate(written, 1):
@@ -53,7 +52,6 @@ def _write(node: Element) -> str:
 
 
 def _parts(node: Element, tag: str) -> list[str]:
-    """Write each child with this tag."""
     return [_row(part) for part in node if part.tag.lower() == tag]
 
 
@@ -62,7 +60,6 @@ def _part(node: Element, tag: str) -> str:
 
 
 def _operand(node: Element, tag: str) -> str:
-    """Write the children with this tag, in brackets unless they make one number or letter."""
     return bracketed(_part(node, tag).strip())
 
 
@@ -72,18 +69,15 @@ def bracketed(text: str) -> str:
 
 
 def _property(node: Element, tag: str, default: str) -> str:
-    """Return the value of one of an element's properties."""
     properties = (entry for part in node if part.tag.lower().endswith("pr") for entry in part)
     return next((entry.get("val", "") for entry in properties if entry.tag.lower() == tag), default)
 
 
 def _indices(node: Element) -> str:
-    """Write an element's subscript and superscript."""
     return shifted(_part(node, "sub"), LOWERED) + shifted(_part(node, "sup"), RAISED)
 
 
 def _with_indices(node: Element) -> str:
-    """Write a base (`e`) followed by its subscript and superscript."""
     base = _part(node, "e")
     return (base if base.isalpha() else _operand(node, "e")) + _indices(node)
 
@@ -95,7 +89,6 @@ def _fraction(node: Element) -> str:
 
 
 def _brackets(node: Element) -> str:
-    """Write a delimiter element: its parts, separated and enclosed by the signs that it names."""
     inner = _property(node, "sepchr", "|").join(_parts(node, "e"))
     return _property(node, "begchr", "(") + inner + _property(node, "endchr", ")")
 

@@ -8,7 +8,6 @@ _SURROGATES = range(0xD800, 0xE000)
 
 
 def _table(rows: dict[int, str]) -> dict[int, str]:
-    """Return the sign for each code, from rows of signs by the code of their first."""
     return {code: sign for first, signs in rows.items() for code, sign in enumerate(signs, first)}
 
 
@@ -66,7 +65,6 @@ def decode(text: str, font: str) -> str:
 
 
 def _sign(letter: str, table: dict[int, str] | None) -> str:
-    """Return what one character shows in a symbol font, or in another if `table` is None."""
     code = ord(letter)
     if _PRIVATE <= code <= _PRIVATE + 0xFF:
         return (table or {}).get(code - _PRIVATE, gaps.SYMBOL)

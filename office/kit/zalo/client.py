@@ -99,7 +99,6 @@ def send(
 
 
 def get_template(settings: Settings, token: str) -> dict[str, Any]:
-    """Fetch Zalo's description of the configured message template."""
     query = {"template_id": settings.zalo_template_id.strip()}
     template = _call(settings, token, "GET", "template/info/v2", params=query)
     return template if isinstance(template, dict) else {}
@@ -118,7 +117,6 @@ def check_template(settings: Settings, token: str) -> None:
 def _call(
     settings: Settings, token: str, method: str, path: str, *secrets: str, **options: Any
 ) -> Any:
-    """Call the API and return the answer's `data`, or raise `ServiceError`."""
     reply = http.request(
         method,
         http.join_url(settings.zalo_api_url, path),

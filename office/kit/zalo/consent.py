@@ -1,8 +1,4 @@
-"""Stores who has agreed to Zalo messages, and at which phone number.
-
-Zalo is a Vietnamese messenger, and the Official Account is the council's account there. A recipient
-is a key such as `person:NA001` or `address:…`.
-"""
+"""Stores who has agreed to Zalo messages, and at which phone number."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -30,24 +26,19 @@ class ConsentSummary(Struct, frozen=True):
 
 
 class OpenedMessage(Struct, frozen=True):
-    """The page to which a message leads, and whether its reader can still stop messages."""
-
     path: str
     can_stop: bool
 
 
 def person_recipient(person: str) -> str:
-    """Return the recipient key of somebody who has an account."""
     return PERSON + person
 
 
 def address_recipient(address: str) -> str:
-    """Return the recipient key of somebody who is known only by an e-mail address."""
     return f"address:{address.lower()}"
 
 
 def has_account(connection: Connection) -> bool:
-    """Return whether an administrator has connected the Official Account."""
     return connection.scalar(select(account.c.code_digest)) is not None
 
 
@@ -123,7 +114,6 @@ def _unseal(settings: Settings, purpose: str, sealed: bytes) -> str:
 
 
 def summarize(connection: Connection, settings: Settings, recipient: str) -> ConsentSummary | None:
-    """Return what a recipient is shown of their consent, or None if they have given none."""
     consent = get_consent(connection, recipient)
     if consent is None:
         return None

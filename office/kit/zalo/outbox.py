@@ -1,8 +1,6 @@
 """Queues Zalo messages in the caller's transaction. A message has a link, and no free text.
 
-A recipient is a key such as `person:NA001`. An occasion is a text that names the event that a
-message is about; each recipient gets one message for it at most. An unconfirmed message was posted,
-but Zalo's answer is missing.
+An unconfirmed message was posted, but Zalo's answer is missing.
 """
 
 import secrets
@@ -26,8 +24,6 @@ IN_FLIGHT = 5 * MINUTE  # a younger unconfirmed message may still get its answer
 
 
 class Delivery(NamedTuple):
-    """What has become of a message: whether it is still on its way, and when it was sent."""
-
     is_pending: bool
     sent_at: int | None  # set if Zalo has the message, or may have it
 
@@ -41,7 +37,6 @@ def send_to_citizen(connection: Connection, recipient: str, path: str, occasion:
 
 
 def delivery_of(connection: Connection, recipient: str, occasion: str, now: int) -> Delivery:
-    """Return what has become of a message."""
     query = select(messages).filter_by(occasion=occasion, recipient=recipient)
     message = fetch_first(connection, ZaloMessage, query)
     if message is None or message.state not in (State.SENT, State.UNCONFIRMED):
@@ -54,7 +49,6 @@ def delivery_of(connection: Connection, recipient: str, occasion: str, now: int)
 
 
 def citizens_usage(connection: Connection, now: int) -> int:
-    """Count the citizens' messages that wait, or that count against today's limit."""
     counted = (messages.c.next_at >= 0) | (messages.c.sent_at > now - DAY)
     return connection.execute(
         select(func.count()).where(counted, messages.c.on_portal)
@@ -128,7 +122,6 @@ def schedule_sending(connection: Connection, at: int = 0) -> None:
 
 
 def _run(job: Job) -> None:
-    """Send a batch of messages, and schedule the next run if one is needed."""
     from office.kit.zalo.sender import send_waiting  # loads the HTTP client
 
     next_run = send_waiting(job)

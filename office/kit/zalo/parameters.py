@@ -1,7 +1,4 @@
-"""Fills the parameters of a Zalo message template. No value reveals what a case is about.
-
-A message's occasion is a text that names the event for which it was queued.
-"""
+"""Fills the parameters of a Zalo message template. No value reveals what a case is about."""
 
 import re
 from collections.abc import Mapping
@@ -18,7 +15,6 @@ NAMES = ("link", "code", "customer_name", "council", "notice_kind", "date")
 
 
 def lengths_in(template: Mapping[str, Any]) -> dict[str, int] | None:
-    """Return the maximum length of each parameter of a template, or None if it lists none."""
     if not isinstance(listed := template.get("listParams"), list):
         return None
     return {

@@ -2,9 +2,6 @@
 
 Zalo is not known to drop a repeated tracking id. So a message is marked unconfirmed before it is
 posted, and waits again only if Zalo certainly has not taken it.
-
-A consent is a recipient's agreement to get messages at a phone number. A notice is an entry in a
-user's inbox in the office.
 """
 
 from sqlalchemy import Connection, func, literal, select
@@ -53,13 +50,11 @@ def send_waiting(job: Job) -> int | None:
 
 
 def _next_time(connection: Connection) -> int | None:
-    """Return when the next waiting message is due, or None if none waits."""
     at: int | None = connection.scalar(select(func.min(messages.c.next_at)))
     return at
 
 
 def _clean_up(connection: Connection, job: Job) -> None:
-    """Skip the waiting messages if Zalo is off, expire the overdue ones and delete old ones."""
     if not job.settings.uses_zalo:
         connection.execute(_SKIP.where(_WAITING))
     old = messages.update().where(_WAITING, messages.c.at < job.now - MAX_WAIT)
@@ -79,7 +74,6 @@ def _send_batch(job: Job) -> None:
 
 
 def _send_with(job: Job, token: str) -> None:
-    """Send up to `BATCH` due messages with this access token."""
     lengths = _read_parameter_lengths(job, token)
     due = select(messages).where(messages.c.next_at <= job.now)
     due = due.order_by(messages.c.next_at, messages.c.on_portal, messages.c.id).limit(1)

@@ -1,9 +1,6 @@
 """The Official Account's tokens, and the consents and messages of its recipients.
 
 Changes to these tables are not logged, so that a phone number can be erased.
-
-The Official Account is the council's account on Zalo. An occasion names the event that a message is
-about.
 """
 
 from enum import StrEnum, auto
@@ -35,8 +32,6 @@ account = Table(
 
 
 class ZaloAccount(Record, frozen=True):
-    """The council's connection to its Official Account."""
-
     stored_in = account
 
     code_digest: str
@@ -58,8 +53,6 @@ consents = Table(
 
 
 class ZaloConsent(Record, frozen=True):
-    """A recipient's agreement to get messages at a phone number."""
-
     stored_in = consents
 
     id: int

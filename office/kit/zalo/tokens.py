@@ -3,8 +3,7 @@
 A new pair goes to a file before the database, which may be locked or away. If Zalo's answer never
 gets that far, the old token is tried again; once it is spent, an administrator must reconnect.
 
-The Official Account is the council's account on Zalo. The lease is a timestamp in its row, which
-keeps other processes from refreshing at the same time.
+The lease is a timestamp in its row, which keeps other processes from refreshing at the same time.
 """
 
 from contextlib import suppress

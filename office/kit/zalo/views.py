@@ -13,7 +13,6 @@ from office.kit.zalo.outbox import hourly, queue_message
 
 
 def own_consent(request: PageRequest) -> Response:
-    """Show the page on which the signed-in user agrees to messages or stops them."""
     layout = "members/base.html" if request.session.door == Door.SEAT else "office/base.html"
     recipient = consent.person_recipient(request.session.person)
     return _consent_page(request, recipient, layout, request.user.path)
@@ -31,7 +30,6 @@ def link_consent(request: PageRequest, address: str) -> Response:
 
 
 def message(request: PageRequest) -> Response:
-    """Show the page that a message's link opens."""
     token = request.path["token"]
     opened = consent.open_message(request.site.office, token, request.form, on_portal=False)
     return render(request, "zalo/message.html", message=opened)
@@ -62,7 +60,6 @@ def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) 
 
 
 def _save(request: PageRequest, recipient: str, path: str) -> None:
-    """Stop the recipient's messages, or record their consent and queue a test message."""
     # A mailed link does not say who holds it.
     name = accounts.name_of(request.site.auth, request.session.person) if path else ""
     with write(request.site.office) as connection:

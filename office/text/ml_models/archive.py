@@ -19,18 +19,14 @@ from office.text.ml_models.files import (
 
 
 class _Chunks(RawIOBase):
-    """Collects what `ZipFile` writes."""
-
     def __init__(self) -> None:
         self._chunks: list[bytes] = []
 
     def write(self, content: Any) -> int:
-        """Keep the bytes for `take`, and return their number."""
         self._chunks.append(bytes(content))
         return len(content)
 
     def take(self) -> bytes:
-        """Return what was written since the last call."""
         chunks, self._chunks = self._chunks, []
         return b"".join(chunks)
 
@@ -46,7 +42,6 @@ def pack(folder: Path) -> Iterator[bytes]:
 
 
 def _add(archive: ZipFile, info: ZipInfo, file: Path) -> Iterator[int]:
-    """Write a file into the archive, yielding after each chunk so that it can be sent."""
     with file.open("rb") as source, archive.open(info, "w") as target:
         while chunk := source.read(CHUNK_SIZE):
             yield target.write(chunk)
@@ -91,7 +86,6 @@ def _model_members(archive: ZipFile, name: str) -> dict[str, ZipInfo]:
 def _extract(
     archive: ZipFile, members: dict[str, ZipInfo], folder: Path, progress: Progress
 ) -> None:
-    """Write the members into `folder` under their standard names, reporting the bytes done."""
     done, total = 0, sum(info.file_size for info in members.values())
     for name, info in members.items():
         with archive.open(info) as source, (folder / name).open("wb") as target:

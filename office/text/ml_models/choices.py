@@ -1,7 +1,4 @@
-"""The short list of models that an administrator chooses from.
-
-A purpose is what a model is used for: "speech" or "similarity".
-"""
+"""The short list of models that an administrator chooses from."""
 
 from functools import cache
 from pathlib import Path
@@ -41,5 +38,4 @@ def all_choices() -> list[Choice]:
 
 
 def choices_for(purpose: str) -> dict[str, Choice]:
-    """Return a purpose's models by name, the default first."""
     return {choice.name: choice for choice in all_choices() if choice.purpose == purpose}

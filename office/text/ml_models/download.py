@@ -33,7 +33,6 @@ class RemoteFile(Struct, frozen=True):
     checksum: str  # SHA-256, or Git's SHA-1, which Hugging Face gives for small files
 
     def received(self) -> int:
-        """Return how many bytes of the file are on disk."""
         return self.target.stat().st_size if self.target.exists() else 0
 
 
@@ -56,7 +55,6 @@ def download(settings: Settings, choice: Choice, folder: Path, progress: Progres
 
 
 def _look_up(url: str, target: Path, pinned: str) -> RemoteFile:
-    """Ask the server for a file's size, and for its checksum unless one is `pinned`."""
     with _open("HEAD", url) as response:
         # A redirect describes the file. The storage server behind it has ETags of its own.
         headers = {k: v for hop in (*response.history, response) for k, v in hop.headers.items()}
@@ -115,7 +113,6 @@ def _open(
 
 
 def _check_status(response: httpx2.Response) -> None:
-    """Raise if the response is an error, or a web page instead of a file."""
     status = response.status_code
     if status >= 500 or status in (408, 429):
         raise Retry("connections.unavailable", status=status, answer="")

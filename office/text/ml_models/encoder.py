@@ -48,7 +48,6 @@ class Encoder:
         return self._tokenizer.encode(unicodedata.normalize("NFC", text)).ids or [0]
 
     def _mean_states(self, batch: list[list[int]]) -> list[NDArray[np.float32]]:
-        """Run the model, and return each text's mean over the states of its tokens."""
         import numpy as np
 
         states = np.array(self._model.forward_batch(batch).last_hidden_state)

@@ -1,7 +1,6 @@
 """Which files a model consists of, as published or as converted, and how to check them.
 
-A purpose is what a model is used for: "speech" or "similarity". Published files are as on Hugging
-Face; converted ones are in CTranslate2's format.
+Published files are as on Hugging Face; converted ones are in CTranslate2's format.
 """
 
 import json
@@ -49,7 +48,6 @@ def weight_files(folder: Path) -> list[Path]:
 
 
 def missing_files(folder: Path, purpose: str) -> list[str]:
-    """Return the names of the files that a folder still needs to be a whole model."""
     if (folder / CONVERTED_WEIGHTS).exists():
         has_vocabulary = any((folder / name).exists() for name in VOCABULARIES)
         needed = COMMON if has_vocabulary else (*COMMON, VOCABULARIES[0])

@@ -1,7 +1,4 @@
-"""What is installed for a purpose, for the administrator's page, the health check and the CLI.
-
-A purpose is what a model is used for: "speech" or "similarity".
-"""
+"""What is installed for a purpose, for the administrator's page, the health check and the CLI."""
 
 import sys
 from contextlib import suppress
@@ -37,7 +34,6 @@ class ModelStatus(Struct, frozen=True, kw_only=True):
         return self.purpose == "speech" and not self.has_library and sys.version_info >= (3, 15)
 
     def title(self, language: str) -> str:
-        """Return the model's title, or the translated word for a custom model or for none."""
         if choice := choices_for(self.purpose).get(self.name):
             return choice.title
         return text(language, "ml_models.custom" if self.name else "ml_models.none")

@@ -2,8 +2,6 @@
 
 The file `models/PURPOSE/current` holds the name, so that one rename switches to a new model.
 Readers need no lock. Whoever writes holds `locked`.
-
-A purpose is what a model is used for: "speech" or "similarity".
 """
 
 import hashlib
@@ -58,7 +56,6 @@ def model_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def installed_folder(settings: Settings, purpose: str) -> Path | None:
-    """Return the folder that `current` names, or None if no model is installed."""
     parent = settings.models_dir / purpose
     try:
         name = (parent / CURRENT).read_text(encoding="utf-8").strip()
@@ -68,7 +65,6 @@ def installed_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def read_manifest(folder: Path) -> Manifest | None:
-    """Return a model's manifest, or None if it is missing or damaged."""
     try:
         return json.decode((folder / MANIFEST).read_bytes(), type=Manifest)
     except OSError, DecodeError, UnicodeError:
@@ -76,7 +72,6 @@ def read_manifest(folder: Path) -> Manifest | None:
 
 
 def describe_file(file: Path) -> ModelFile:
-    """Return a file's size and SHA-256."""
     with file.open("rb") as content:
         return ModelFile(file.stat().st_size, hashlib.file_digest(content, "sha256").hexdigest())
 

@@ -27,7 +27,6 @@ def split_recipients(words: str) -> list[str]:
 
 
 def addressees_in(block: Block) -> list[str]:
-    """Return the names in a salutation, or none for any other block."""
     if isinstance(block, Paragraph) and block.text.startswith(SALUTATION):
         return _names(_SEPARATOR.split(block.text.removeprefix(SALUTATION)))
     return []
@@ -76,7 +75,6 @@ def list_lines(names: Sequence[str]) -> list[str]:
 
 
 def _addressed(blocks: Sequence[Block]) -> list[str]:
-    """Return the names in the salutation, which is one of the first two blocks."""
     return next(filter(None, map(addressees_in, blocks[:2])), [])
 
 
@@ -93,10 +91,8 @@ def _addressed_recipients(official: Official) -> list[str]:
 
 
 def _abbreviated(name: str) -> str:
-    """Return a name in lower case with HĐND and UBND abbreviated, for comparing."""
     return name.casefold().replace("hội đồng nhân dân", "hđnd").replace("ủy ban nhân dân", "ubnd")
 
 
 def _names(lines: Iterable[str]) -> list[str]:
-    """Return the lines without dashes and punctuation around them, dropping empty ones."""
     return [name for line in lines if (name := line.strip("-–;. \n"))]

@@ -22,8 +22,6 @@ Runs = tuple[tuple[str, str], ...]
 
 
 class Style(StrEnum):
-    """How a paragraph is set."""
-
     BODY = auto()
     PART = auto()  # bold capitals: "I. THÀNH PHẦN"
     HEADING = auto()  # bold, kept with the next paragraph
@@ -172,10 +170,8 @@ class Printout(Official, frozen=True, kw_only=True):
 
 
 def fact_lines(facts: Iterable[tuple[str, str]]) -> tuple[Paragraph, ...]:
-    """Return a paragraph for each pair of label and value."""
     return tuple(Paragraph(f"- {label}: {value}") for label, value in facts)
 
 
 def hand_signers(*capacities: str) -> tuple[Signer, ...]:
-    """Return signers who write in their own names, and so have no signature field."""
     return tuple(Signer("", capacity, "") for capacity in capacities)

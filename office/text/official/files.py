@@ -1,8 +1,6 @@
 """Writes an official paper as PDF or DOCX, and reads Word files back.
 
-Each function imports its library only when called, since `make_file` runs it in a child process. A
-block is a paragraph, a table or a picture. A key is a paragraph's id, by which it is found again in
-an edited Word file.
+Each function imports its library only when called, since `make_file` runs it in a child process.
 """
 
 from office.kit.processes import apart
@@ -33,7 +31,6 @@ def is_own_pdf(content: bytes) -> bool:
 
 
 def official_docx(official: Official) -> bytes:
-    """Return the paper as a Word file."""
     from office.text.official.word.writer import as_docx
 
     return as_docx(official)
@@ -68,7 +65,6 @@ def read_returned(docx: bytes) -> ReturnedBody:
 
 
 def _returned(docx: bytes) -> ReturnedBody:
-    """Do the work of `read_returned`, in the child process."""
     from office.text.official.word.round_trip import returned_in
 
     return returned_in(docx)

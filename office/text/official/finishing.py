@@ -1,8 +1,4 @@
-"""Tidies the text of a draft for signing.
-
-A block is a paragraph, a table or a picture. A part is a section headed by a Roman numeral. A
-subject is the line that says what a paper is about.
-"""
+"""Tidies the text of a draft for signing."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -72,7 +68,6 @@ def _without_empty_parts(blocks: Sequence[Block]) -> Iterator[Block]:
 
 
 def _numeral(block: Block) -> str:
-    """Return the Roman numeral of a part's heading, or "" for any other block."""
     part = _PART.match(_text(block))
     return part[1] if part and _style(block) is Style.PART else ""
 
@@ -87,7 +82,6 @@ def _with_ending(block: Block, sign: str) -> Block:
 
 
 def _text(block: Block) -> str:
-    """Return a paragraph's text, or "" for a table or a picture."""
     return block.text if isinstance(block, Paragraph) else ""
 
 

@@ -31,12 +31,10 @@ class PlacedCell(NamedTuple):
 
 
 def display_block(block: Block) -> Block:
-    """Return the block that is drawn: a paragraph's inset if it has one, or else itself."""
     return block.inset if isinstance(block, Paragraph) and block.inset else block
 
 
 def implied_format(style: Style) -> str:
-    """Return the formatting that a style gives to all its words."""
     return {Style.BODY: "", Style.BASIS: "i"}.get(style, "b")
 
 

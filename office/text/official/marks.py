@@ -1,7 +1,6 @@
 """Checksums of a paper's parts that stay the same on the way through Word or LibreOffice.
 
-A checksum is called a mark here. Comparing them shows which parts were edited. A block is a
-paragraph, a table or a picture.
+A checksum is called a mark here. Comparing them shows which parts were edited.
 """
 
 from collections.abc import Iterable
@@ -32,12 +31,10 @@ def plain_text(block: Block) -> str:
 
 
 def text_mark(block: Block) -> str:
-    """Return the checksum of a block's words."""
     return fingerprint_of(plain_text(block))[:10]
 
 
 def format_mark(block: Block) -> str:
-    """Return the checksum of a paragraph's formatting, a table's cells or a picture's bytes."""
     block = display_block(block)
     value: object
     if isinstance(block, Picture):
@@ -55,11 +52,9 @@ def format_mark(block: Block) -> str:
 
 
 def letters_mark(texts: Iterable[str]) -> str:
-    """Return the checksum of the letters and digits in some texts, ignoring all else."""
     letters = filter(str.isalnum, clean_for_print("".join(texts)).casefold())
     return fingerprint_of("".join(letters))[:10]
 
 
 def _spaced(text: str) -> str:
-    """Return printable text with single spaces."""
     return " ".join(clean_for_print(text).split())

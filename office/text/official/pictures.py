@@ -113,7 +113,6 @@ def _inside_margins(picture: Image.Image) -> tuple[int, int, int, int] | None:
 
 
 def _upright(content: bytes, side: int) -> Image.Image | None:
-    """Return a picture turned upright and at most `side` long, or None if it is unreadable."""
     try:
         with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:

@@ -1,7 +1,6 @@
 """Converts between a paper's plain text, with a paragraph on each line, and its blocks.
 
-A block is a paragraph, a table or a picture. Headings and other styles are inferred from the
-wording.
+Headings and other styles are inferred from the wording.
 """
 
 import re
@@ -63,7 +62,6 @@ def demands_in(words: str) -> str:
 
 
 def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
-    """Return a line as a paragraph in the style that its wording suggests."""
     if line in _ENACTS or line.startswith(SALUTATION):
         return Paragraph(line, Style.CENTRED)
     if _is_part(line):
@@ -77,13 +75,11 @@ def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
 
 
 def _is_part(line: str) -> bool:
-    """Return whether a line heads a part: it is short, and has a Roman numeral or capitals."""
     is_short = len(line) <= LONGEST_HEADING and line not in _ENACTS
     return is_short and (bool(_PART.match(line)) or line.isupper())
 
 
 def _is_title(line: str, following: str) -> bool:
-    """Return whether a line is an article's or clause's title: no sentence, with text below."""
     mark = ARTICLE if ARTICLE.match(line) else _CLAUSE
     if not mark.match(line) or len(line) > LONGEST_HEADING or line[-1] in ".,;:?!":
         return False

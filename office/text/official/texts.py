@@ -1,7 +1,6 @@
 """The fixed wording of an official paper, such as its letterhead and date, for PDF and DOCX.
 
-The decree is Decree 30/2020, which prescribes the form of such papers. A rule is a short horizontal
-line.
+The decree is Decree 30/2020, which prescribes the form of such papers.
 """
 
 import re
@@ -75,7 +74,6 @@ def lower_first(title: str) -> str:
 
 
 def dateline(official: Official) -> tuple[str, str]:
-    """Return the place with its comma, and the day if the paper has one."""
     place = official.place or place_of(official.council)
     day = official.day and dated(date.fromisoformat(official.day), official.language)
     return place and f"{place},", day
@@ -107,7 +105,6 @@ def rule_length(lines: Iterable[str], room: float) -> float:
 
 
 def roman(number: int) -> str:
-    """Return a number in Roman numerals, or in digits from 40 on."""
     return "X" * (number // 10) + _ROMAN[number % 10] if number < 40 else str(number)
 
 
@@ -169,12 +166,10 @@ def _width(column: tuple[str, ...]) -> float:
 
 
 def pad_row(row: tuple[str, ...], count: int) -> tuple[str, ...]:
-    """Fill a row up to `count` cells with empty ones."""
     return row + ("",) * (count - len(row))
 
 
 def is_figure(cell: str) -> bool:
-    """Return whether a cell holds only a figure or a sign, and so is centred."""
     return len(cell) < 3 or not any(map(str.isalpha, cell))
 
 

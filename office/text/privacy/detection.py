@@ -1,9 +1,4 @@
-"""Flags names, addresses, numbers, illnesses and hardships. The clerk decides what to do.
-
-To flag a part of a text is to mark it as likely personal data, and to mask it is to replace it with
-`[…]`. A span is a start and an end in the text. A quoted name such as "conditions" is a word list
-in `vocabulary.toml`.
-"""
+"""Flags names, addresses, numbers, illnesses and hardships. The clerk decides what to do."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -70,7 +65,6 @@ def _health_spans(text: str, parsed: Collection[Clause]) -> list[tuple[int, int]
 
 
 def flagged_kinds(texts: Iterable[str]) -> list[str]:
-    """Return the distinct kinds of personal data that some texts have."""
     return list(
         dict.fromkeys(segment.kind for text in texts for segment in segments(text) if segment.kind)
     )
@@ -83,7 +77,6 @@ def confirmation_token(texts: Iterable[str]) -> str:
 
 
 def is_confirmed(texts: Iterable[str], form: Mapping[str, str]) -> bool:
-    """Return whether nothing is flagged, or the form confirms exactly these flagged parts."""
     return confirmation_token(texts) in ("", form.get("confirmed"))
 
 
@@ -122,7 +115,6 @@ def _masked(parts: Iterable[Segment]) -> str:
 
 
 def _phrases(parsed: Iterable[Clause], name: str) -> Iterator[tuple[int, int]]:
-    """Yield the spans of the named word list's phrases, except where they describe a group."""
     for clause in parsed:
         for at in range(len(clause.words)):
             if (length := clause.phrase_length(name, at)) and not clause.has("groups", at - 1, 2):

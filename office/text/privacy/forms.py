@@ -1,7 +1,6 @@
 """Holds back a typed text until its writer has seen the personal data in it.
 
-A part of a text is flagged if it looks like personal data. The tick is the checkbox with which the
-writer confirms those parts.
+The tick is the checkbox with which the writer confirms those parts.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,8 +1,7 @@
 """Finds the masks that an earlier release put into ordinary words, and fills them again.
 
 A gap is a mask (`[…]`) that an earlier release put in place of an ordinary word that resembles a
-name. Its neighbours may then give the name away. A sender's original is their unmasked text. A body
-is an agency. A quoted name such as "compounds" is a word list.
+name. Its neighbours may then give the name away. A sender's original is their unmasked text.
 """
 
 import re
@@ -87,7 +86,6 @@ def _fills(sender: Reader, before: str, after: str) -> Iterator[str]:
 
 
 def _typed_forms(text: str, letters: Collection[str]) -> set[str]:
-    """Return the words of a text that have one of these spellings without accents."""
     return {word for word in re.findall(r"\w+", text) if spelling(word)[0] in letters}
 
 

@@ -1,7 +1,4 @@
-"""Tells a sentence about one person's illness or hardship from one about nobody in particular.
-
-A quoted name such as "people" is a word list in `contexts.toml`.
-"""
+"""Tells a sentence about one person's illness or hardship from one about nobody in particular."""
 
 from collections.abc import Iterator
 
@@ -34,7 +31,6 @@ def personal_sentences(text: str) -> Iterator[tuple[int, int]]:
 
 
 def _group_words(sentence: Sentence) -> set[int]:
-    """Return the indexes of the words that name a group, with the verb that says what it has."""
     found: set[int] = set()
     for at in range(len(sentence.words)):
         size = sentence.phrase_length("everybody", at)
@@ -48,13 +44,11 @@ def _group_words(sentence: Sentence) -> set[int]:
 
 
 def _has_person(sentence: Sentence) -> bool:
-    """Return whether a sentence has a word for one person, or says that somebody is ill."""
     own = set(range(len(sentence.words))) - _group_words(sentence)
     return any(_is_one(sentence, name, at) for at in own for name in ("people", "suffering"))
 
 
 def _is_one(sentence: Sentence, name: str, at: int) -> bool:
-    """Return whether a phrase of the list starts here, and is no part of an ordinary compound."""
     size = sentence.phrase_length(name, at)
     is_part = any(sentence.has("ordinary", first, 2) for first in (at - 1, at))
     return size > 1 or (size == 1 and not is_part)

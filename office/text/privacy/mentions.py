@@ -1,9 +1,7 @@
 """Finds the words of a text that agree with somebody's name, and asks `readings` what they are.
 
-A reading says whether such words are surely a name, doubtful, or an ordinary word. A spelling is a
-word's letters and its accents, apart. A name's first word is the family name and its last the given
-name, except in the highlands (`H'Nhung Byă`). For a `protected` person (a denouncer), the family
-name alone counts too.
+A name's first word is the family name and its last the given name, except in the highlands
+(`H'Nhung Byă`). For a `protected` person (a denouncer), the family name alone counts too.
 """
 
 from collections.abc import Iterable, Iterator
@@ -83,13 +81,11 @@ def _parse_name(name: str) -> Sentence:
 
 
 def _may_occur(name: Sentence, letters: str, protected: bool) -> bool:
-    """Return whether a sentence's letters include the given name, or a protected family name."""
     places = (*_given_places(name), *([0] if protected else []))
     return any(name.spellings[place][0] in letters for place in places)
 
 
 def _fuller_names(text: str, sentence: Sentence, names: list[Sentence]) -> list[Sentence]:
-    """Return the names in a sentence that spell out one of these: `Lê Thị Mai` for `Mai`."""
     letters = {letters for letters, _ in sentence.spellings}
     names = [name for name in names if all(word in letters for word, _ in name.spellings)]
     part = text[sentence.start : sentence.end] if names else ""
@@ -142,7 +138,6 @@ def _mentions_in(sentence: Sentence, names: list[Sentence], protected: bool) -> 
 
 
 def _matches(sentence: Sentence, name: Sentence, protected: bool) -> Iterator[Mention]:
-    """Yield each run of words that is a form of the name, by the indexes of its words."""
     own = [letters for letters, _ in name.spellings]
     for at, (letters, accents) in enumerate(sentence.spellings):
         if len(own) >= FULL_NAME and letters == "".join(own) and not accents:

@@ -1,9 +1,4 @@
-"""Finds people's names, with or without capitals and accents.
-
-A clause is a run of words without punctuation, and `at` is the index of one. `clause.has` and
-`clause.follows` look words up in a named list, such as "families", "middles" and "given" (the three
-parts of a name), "titles" (`ông`, `bà`) or "ordinary" (compounds that only look like names).
-"""
+"""Finds people's names, with or without capitals and accents."""
 
 import re
 from collections.abc import Iterator
@@ -20,7 +15,6 @@ _PLACE_LIST = re.compile(rf"\b[Cc]ác {_UNIT}(?:, {_UNIT}){{0,3}}:? ([\w, ]+)")
 
 
 def name_spans(clause: Clause) -> Iterator[tuple[int, int]]:
-    """Yield the start and end of each person's name in a clause."""
     for at in range(len(clause.words)):
         if length := max(
             find(clause, at) for find in (_full_name, _name_after_title, _highland_name)
@@ -44,7 +38,6 @@ def without_listed_places(text: str, spans: list[tuple[int, int]]) -> list[tuple
 
 
 def _full_name(clause: Clause, at: int) -> int:
-    """Return the number of words in a name that starts here with a family name."""
     if not (clause.has("families", at) or _is_rare_family(clause, at)):
         return 0
     if _has_title(clause, at) or clause.follows("introductions", at):
@@ -84,7 +77,6 @@ def _is_rare_family(clause: Clause, at: int) -> bool:
 
 
 def _is_capitalised_name(clause: Clause, at: int, length: int) -> bool:
-    """Return whether these capitalised words, which start with a family name, name a person."""
     if clause.has("ordinary", at, 2) and clause.word(at + 1) != "Thi":
         return False
     if length > 2 and clause.word(at + 1).lower() in _GENDER_MIDDLES:
@@ -99,7 +91,6 @@ def _is_capitalised_name(clause: Clause, at: int, length: int) -> bool:
 
 
 def _is_lowercase_name(clause: Clause, at: int) -> bool:
-    """Return whether words without capitals read as a family, a middle and a given name."""
     if not clause.word(at + 2).isalpha() or _is_ordinary(clause, at):
         return False
     unaccented = "".join(clause.words[at : at + 3]).isascii()
@@ -143,7 +134,6 @@ def _name_after_title(clause: Clause, at: int) -> int:
 
 
 def _has_title(clause: Clause, at: int) -> bool:
-    """Return whether the word before this one is clearly a person's title, such as `ông`."""
     title = clause.word(at - 1)
     if not clause.follows("titles", at) or _is_ordinary(clause, at - 1):
         return False
@@ -167,11 +157,9 @@ def _follows_place(clause: Clause, at: int) -> bool:
 
 
 def _is_ordinary(clause: Clause, at: int) -> bool:
-    """Return whether a word forms an ordinary compound with one of its neighbours."""
     return clause.has("ordinary", at - 1, 2) or clause.has("ordinary", at, 2)
 
 
 def _capitals(clause: Clause, at: int) -> int:
-    """Return how many capitalised words follow each other from here, up to `LONGEST_NAME`."""
     lowercase = (offset for offset in range(LONGEST_NAME) if not clause.is_capitalised(at + offset))
     return next(lowercase, LONGEST_NAME)

@@ -1,7 +1,6 @@
 """Tells an official's name, work phone and workplace from a citizen's details.
 
-It goes by the words around them, and in doubt they are a citizen's. A span is a start and an end in
-the text, and a quoted name such as "posts" is a word list in `contexts.toml`.
+It goes by the words around them, and in doubt they are a citizen's.
 """
 
 import re
@@ -50,7 +49,6 @@ def official_spans(
 
 
 def _is_official(sentence: Sentence, name: range) -> bool:
-    """Return whether a post stands beside a name, and the sentence is not about their own life."""
     end = name[-1] + 1
     has_title = sentence.follows("titles", name[0]) and not sentence.follows("posts", name[0])
     first = name[0] - has_title
@@ -100,7 +98,6 @@ def _is_post(sentence: Sentence, at: int) -> bool:
 
 
 def _details_before(sentence: Sentence, at: int) -> Iterator[int]:
-    """Yield, backwards, the words before this one that may be part of a post or of its contact."""
     for index in range(at - 1, max(at - 2 * LONGEST_POST, 0) - 1, -1):
         if MASK in sentence.gaps[index + 1] or not _is_detail(sentence, index):
             return
@@ -108,7 +105,6 @@ def _details_before(sentence: Sentence, at: int) -> Iterator[int]:
 
 
 def _is_detail(sentence: Sentence, at: int) -> bool:
-    """Return whether a word may stand between a post and its holder or its telephone number."""
     lists = ("posts", "workplaces", "post_details")
     if any(sentence.phrase_length(name, at - back) > back for name in lists for back in range(3)):
         return True

@@ -1,8 +1,7 @@
 """Masks ID numbers, private phones and a named person's illness in an official text.
 
 Minutes name a delegate in most lines, and a debate on health care names illnesses. So names stay,
-and an illness is masked only where the sentence says that somebody has it. A span is a start and an
-end in the text, and a quoted name such as "speaking" is a word list in `contexts.toml`.
+and an illness is masked only where the sentence says that somebody has it.
 """
 
 import re

@@ -1,9 +1,4 @@
-"""Decides what a citizen may read of a text that somebody else has written.
-
-A part of a text is flagged if it looks like personal data. To mask it is to replace it with `[…]`.
-A `Writer` holds a person's name and contacts, and a matter is what several citizens have written
-about.
-"""
+"""Decides what a citizen may read of a text that somebody else has written."""
 
 import re
 from collections.abc import Collection, Sequence
@@ -85,7 +80,6 @@ class Reader(Struct, frozen=True):
         return is_named(self.own, opening)
 
     def _owns(self, parts: Sequence[Segment], at: int) -> bool:
-        """Return whether the reader gave a flagged part, as their contact or in their words."""
         own, (found, kind) = self.own, parts[at]
         if kind == "name":
             is_own = any(f" {fold(name)}".endswith(f" {fold(found)}") for name in names_of(own))
@@ -134,11 +128,9 @@ def _masked(parts: Sequence[Segment], hidden: Collection[int]) -> str:
 
 
 def _figures(phone: str) -> str:
-    """Return a phone number's digits without the country code or the leading zero."""
     return re.sub(r"\D", "", phone).removeprefix("84").removeprefix("0")
 
 
 def _spaced(text: str) -> str:
-    """Return a text's words without accents, each with a space on both sides."""
     words = re.findall(r"\w+", fold(text))
     return f" {' '.join(words)} "

@@ -1,11 +1,7 @@
 """Tells whether some words of a sentence are a person's name. It never learns who wrote them.
 
-Most Vietnamese names are ordinary words too, so a name needs evidence: a title, a family name, or
-a capital that nothing else explains. `at` and `end` are indexes of words, as in a slice.
-
-The reading is the verdict: a name, doubtful, or an ordinary word. A compound is an ordinary word of
-two syllables. `sentence.has`, `follows` and `precedes` look words up in a named list, such as
-"families", "middles" and "given" (the three parts of a name) or "speech" (verbs of saying).
+Most Vietnamese names are ordinary words too, so a name needs evidence: a title, a family name, or a
+capital that nothing else explains.
 """
 
 from enum import Enum, auto
@@ -76,7 +72,6 @@ def follows_place(sentence: Sentence, at: int) -> bool:
 
 
 def _read_full(sentence: Sentence, at: int, end: int) -> Reading:
-    """Return the reading of three or more words, which may be a full name."""
     if _ends_longer_name(sentence, at):
         return Reading.DOUBTFUL if sentence.has("families", at) else Reading.WORD
     if _has_capital_after(sentence, end) and sentence.has("given", end):
@@ -93,7 +88,6 @@ def _read_full(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_short(sentence: Sentence, at: int, end: int) -> Reading:
-    """Return the reading of one or two words."""
     if has_title(sentence, at):
         return _read_after_title(sentence, at, end)
     if follows_place(sentence, at):
@@ -110,7 +104,6 @@ def _read_short(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_after_title(sentence: Sentence, at: int, end: int) -> Reading:
-    """Return the reading of one or two words that follow a title such as `ông`."""
     if size := sentence.phrase_length("offices", at):  # `anh Công an`, but `ông Công an ủi`
         return Reading.DOUBTFUL if sentence.begins_compound(at + size - 1) else Reading.WORD
     if _has_capital_after(sentence, end):
@@ -129,7 +122,6 @@ def _read_after_title(sentence: Sentence, at: int, end: int) -> Reading:
 
 
 def _read_capitalised(sentence: Sentence, at: int, end: int) -> Reading:
-    """Return the reading of one or two capitalised words without a title."""
     is_pair = end - at > 1
     if is_pair and sentence.begins_compound(at):
         return Reading.DOUBTFUL
@@ -180,7 +172,6 @@ def _read_syllable(sentence: Sentence, at: int) -> Reading:
 
 
 def _proper_name_around(sentence: Sentence, at: int, end: int) -> tuple[int, int] | None:
-    """Return the longest body or place that includes these words."""
     names = proper_names()
     for size in range(LONGEST_PROPER_NAME, end - at - 1, -1):
         for first in range(max(0, end - size), at + 1):
@@ -210,7 +201,6 @@ def _ends_longer_name(sentence: Sentence, at: int) -> bool:
 
 
 def _has_middle(sentence: Sentence, at: int) -> bool:
-    """Return whether a usual middle name directly follows this word."""
     return sentence.is_joined(at + 1) and sentence.has("middles", at + 1)
 
 
@@ -257,12 +247,10 @@ def _may_have_title(sentence: Sentence, at: int) -> bool:
 
 
 def _is_introduced(sentence: Sentence, at: int) -> bool:
-    """Return whether the word before this one usually introduces a person, or may be a title."""
     return sentence.follows("before_person", at) or _may_have_title(sentence, at)
 
 
 def _has_verb(sentence: Sentence, end: int) -> bool:
-    """Return whether a verb of speech or an auxiliary verb starts at `end`."""
     return sentence.precedes("speech", end) or sentence.precedes("auxiliaries", end)
 
 

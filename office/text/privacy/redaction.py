@@ -1,8 +1,6 @@
 """A writer's personal details, and how they are masked in a text that is stored unencrypted.
 
-A writer is a citizen who wrote to the council or visited it. A protected one is a denouncer, whose
-identity only a clerk with the permit may see. To mask is to replace with `[…]`. A folded text is in
-lower case without accents.
+A protected one is a denouncer, whose identity only a clerk with the permit may see.
 """
 
 import re

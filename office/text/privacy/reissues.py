@@ -1,8 +1,4 @@
-"""Records that a citizen's code was replaced, which ends the earlier one.
-
-A code is the number with which a citizen looks up what they sent. A subject is the key of that,
-such as `submission:12`.
-"""
+"""Records that a citizen's code was replaced, which ends the earlier one."""
 
 from collections.abc import Sequence
 from enum import StrEnum, auto

@@ -1,7 +1,4 @@
-"""Finds and masks a reporter's name and numbers in their own words.
-
-A reporter is a citizen who has written to the council. To mask is to replace with `[…]`.
-"""
+"""Finds and masks a reporter's name and numbers in their own words."""
 
 import re
 
@@ -33,7 +30,6 @@ _LIVES = re.compile(r"(?i),? \(?(?:ở|(?:thường )?trú|ngụ)(?: tại)? ([^
 
 
 def numbers_in(words: str) -> list[str]:
-    """Return the telephone and identity numbers in a text."""
     return NUMBER.findall(words)
 
 
@@ -60,7 +56,6 @@ def writer_in(words: str) -> Writer:
 
 
 def _is_full_name(words: str) -> bool:
-    """Return whether capitalised words are a person's name, and not a body's or a place's."""
     return any(start == 0 for clause in clauses(words) for start, _ in name_spans(clause))
 
 
@@ -76,7 +71,6 @@ def mask_reporter(words: str, name: str = "", phone: str = "") -> str:
 
 
 def name_at(words: str, start: int) -> str:
-    """Return the run of capitalised words that begins at `start`."""
     end = start
     for _ in range(LONGEST_NAME):
         word = _NAME_WORD.match(words, end + (end > start))

@@ -1,8 +1,4 @@
-"""Splits a text into sentences of words, which keep their capitals and what stands between them.
-
-`at` is the index of a word. A spelling is a word's letters and its accents, apart. The named word
-lists are those of `vocabulary.py`.
-"""
+"""Splits a text into sentences of words, which keep their capitals and what stands between them."""
 
 import re
 from bisect import bisect_left
@@ -38,11 +34,9 @@ class Sentence:
         return self.words[at] if 0 <= at < len(self.words) else ""
 
     def words_in(self, span: Span) -> range:
-        """Return the indexes of the words that begin inside a span."""
         return range(*(bisect_left(self.spans, (edge, 0)) for edge in span))
 
     def is_joined(self, at: int) -> bool:
-        """Return whether no punctuation parts a word from the one before it."""
         if not 0 < at < len(self.words):
             return False
         is_abbreviated = self.gaps[at] == ". " and _ABBREVIATION.fullmatch(self.words[at - 1])
@@ -54,7 +48,6 @@ class Sentence:
         return is_letter and bool(_AFTER_MARK.fullmatch(self.gaps[at + 1]))
 
     def is_adjacent(self, at: int) -> bool:
-        """Return whether a word is joined to the one before it, on the same line."""
         return self.is_joined(at) and "\n" not in self.gaps[at]
 
     def is_opening(self, at: int) -> bool:
@@ -87,7 +80,6 @@ class Sentence:
         return next((size for size in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, size)), 0)
 
     def has_phrase(self, name: str, at: int) -> bool:
-        """Return whether a phrase of the list, of any length, starts here."""
         return self.phrase_length(name, at) > 0
 
     def follows(self, name: str, at: int) -> bool:
@@ -106,7 +98,6 @@ class Sentence:
 
 
 def sentence_spans(text: str) -> Iterator[tuple[int, int]]:
-    """Yield the start and end of each sentence, with the space that follows it."""
     return pairwise([0, *(match.end() for match in _END.finditer(text)), len(text)])
 
 

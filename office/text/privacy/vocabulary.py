@@ -33,7 +33,6 @@ def phrases(name: str, *, exact: bool = False) -> frozenset[Phrase]:
 
 
 def spelled(entries: Iterable[str], *, exact: bool = False) -> frozenset[Phrase]:
-    """Return names or phrases in the form of `phrases`."""
     own = frozenset(tuple(map(spelling, re.findall(r"\w+", entry))) for entry in entries)
     return own if exact else own | {tuple((word[0], "") for word in phrase) for phrase in own}
 
@@ -59,7 +58,6 @@ class Clause:
         return self.word(at).istitle()
 
     def has(self, name: str, at: int, length: int = 1) -> bool:
-        """Return whether the words from `at` are a phrase of the named word list."""
         inside = 0 <= at <= len(self.words) - length
         return inside and self._spellings[at : at + length] in phrases(name)
 
@@ -68,15 +66,12 @@ class Clause:
         return next((size for size in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, size)), 0)
 
     def follows(self, name: str, at: int) -> bool:
-        """Return whether a phrase of the named word list ends just before this word."""
         return any(self.has(name, at - size, size) for size in range(1, LONGEST_PHRASE + 1))
 
     def span(self, at: int, length: int) -> tuple[int, int]:
-        """Return the start and end in the text of `length` words from `at`."""
         return self._matches[at].start(), self._matches[at + length - 1].end()
 
 
 def clauses(text: str) -> list[Clause]:
-    """Split a text into clauses at its punctuation."""
     parts = re.finditer(rf"(?:M(?:rs?|s)\.|{MARK}|[\w\s'’:])+", text)
     return [Clause(list(_WORD.finditer(text, *match.span()))) for match in parts]

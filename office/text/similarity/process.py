@@ -86,7 +86,6 @@ class ModelProcess:
         self._child.close()
 
     def _run(self, model: Path, call: tuple[Any, ...], answers: SimpleQueue[bytes]) -> None:
-        """Run one call and put its encoded result into `answers`, or empty bytes if it failed."""
         answer = b""
         with self._lock:  # held for at most the child's time limit
             try:

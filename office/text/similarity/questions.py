@@ -1,6 +1,6 @@
 """Widens a search query in everyday words with legal terms and the official names of its topics.
 
-A topic is a subject area, recognized by a list of phrases. No language model is needed.
+No language model is needed.
 """
 
 from collections.abc import Iterable

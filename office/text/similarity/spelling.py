@@ -50,7 +50,6 @@ def standardize(text: str) -> str:
 
 
 def syllables(text: str) -> list[str]:
-    """Split a text into standardized syllables."""
     return _SYLLABLE.findall(standardize(text))
 
 
@@ -83,12 +82,10 @@ class Diacritics:
         return _TOKEN.sub(lambda old: next(best).title() if old[0].istitle() else next(best), text)
 
     def _extend(self, paths: list[tuple[float, list[str]]], token: str) -> tuple[float, list[str]]:
-        """Return the best of the paths continued with this token, and its score."""
         score, path = max((score + self._chance(path[-1], token), path) for score, path in paths)
         return score, [*path, token]
 
     def _chance(self, before: str, token: str) -> float:
-        """Return the log probability that a token follows another."""
         after = self._pairs[before, token] / (self._counts[before] + 1)
         alone = (self._contexts[token] + 1) / (len(self._pairs) + 1)
         return log(0.8 * after + 0.2 * alone)

@@ -1,8 +1,4 @@
-"""Encodes and compares vectors. Only the model's process imports this.
-
-A vector is a list of numbers: a text's meaning as a language model encodes it, followed by a weight
-for each topic (a subject area that is recognized by its phrases).
-"""
+"""Encodes and compares vectors. Only the model's process imports this."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -51,7 +47,6 @@ class Vectorizer:
         return np.array(rows, np.float32).reshape(-1, self.width)
 
     def unpack(self, packed: Sequence[bytes]) -> Vectors:
-        """Return stored vectors as the rows of a matrix."""
         return np.frombuffer(b"".join(packed), "<f2").astype(np.float32).reshape(-1, self.width)
 
     def store_topics(self) -> None:
@@ -63,7 +58,6 @@ class Vectorizer:
             atomic.write(self._topics_file, meanings.tobytes(), sync=False)
 
     def _read_topics(self) -> dict[int, Vectors]:
-        """Return the saved vectors of the topics by number, or none if the file is unusable."""
         try:
             stored = np.frombuffer(self._topics_file.read_bytes(), "<f4")
             return dict(enumerate(stored.reshape(len(TOPICS), self._encoder.dimensions)))
@@ -71,7 +65,6 @@ class Vectorizer:
             return {}
 
     def _topic_meaning(self, number: int) -> Vectors:
-        """Return the model's vector for a topic's typical phrases, encoding it on first use."""
         if number not in self._topic_meanings:
             phrases = ", ".join(list(TOPICS.values())[number][:TYPICAL_PHRASES])
             self._topic_meanings[number] = self._encoder.encode([phrases])[0]
@@ -93,7 +86,6 @@ def load_vectorizer(model: Path) -> Vectorizer:
 
 
 def pack(vector: Vectors) -> bytes:
-    """Return a vector as bytes for storing, in half precision."""
     return vector.astype("<f2").tobytes()
 
 
@@ -114,7 +106,6 @@ class Whitening:
         self._transform = axes / np.sqrt(variances + 0.5 / len(variances))
 
     def cosines(self, vectors: Vectors) -> Vectors:
-        """Return the cosine of each row with each."""
         rows: Vectors = vectors[:, MEANING] @ self._transform
         rows /= np.linalg.norm(rows, axis=1, keepdims=True)
         cosines: Vectors = rows @ rows.T

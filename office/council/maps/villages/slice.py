@@ -63,7 +63,6 @@ class VillageReader(Reader, frozen=True, dict=True):
 
 class VillageImporter(Importer):
     def reader(self, request: PageRequest) -> FormReader:
-        """Return the usual reader of a file, extended with the communes and today's date."""
         usual = astuple(super().reader(request))
         arguments: Any = (*usual, gazetteer(request.db), request.today)
         return VillageReader(*arguments)
@@ -75,7 +74,6 @@ class Villages(Register):
         return VillageImporter(**vars(super().importer))
 
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
-        """Return the form of a row, with the communes against which it checks the place."""
         form = cast("VillageForm", super().filled(connection, request, row))
         form.known = gazetteer(connection), request.today
         return form
@@ -88,7 +86,6 @@ class Villages(Register):
 
 
 def _tied(tx: Change, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a village's values with the id of the commune that its place names."""
     commune = gazetteer(tx.connection).find(values["place"], localtime(tx.now).date())
     if commune is None:  # renamed since the preview of an import
         raise UserError("villages.place_unknown")

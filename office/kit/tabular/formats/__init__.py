@@ -1,8 +1,4 @@
-"""Parses a file into grids. The format is detected from the content, never from the name.
-
-A grid is one sheet as plain rows of values. A book is the form that the parsers fill first, which
-still has the fonts.
-"""
+"""Parses a file into grids. The format is detected from the content, never from the name."""
 
 import json
 import re
@@ -77,7 +73,6 @@ def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
 
 
 def _read(data: bytes, book: Book) -> None:
-    """Detect a file's format, and read its sheets into the book."""
     if data.startswith(signatures.ZIP):
         _read_package(Package(data), book)
     elif data.startswith(signatures.COMPOUND):
@@ -93,7 +88,6 @@ def _read(data: bytes, book: Book) -> None:
 
 
 def _read_package(package: Package, book: Book) -> None:
-    """Read a ZIP file as XLSX, DOCX or ODS, or raise `Unreadable`."""
     book.has_pictures = package.has_pictures()
     main = package.main_part()
     if main.startswith("xl/") and main.endswith(".xml"):

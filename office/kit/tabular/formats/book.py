@@ -1,7 +1,4 @@
-"""The intermediate workbook that every parser fills: cells with their fonts.
-
-A span, like a run, is a piece of text in one font.
-"""
+"""The intermediate workbook that every parser fills: cells with their fonts."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -59,12 +56,10 @@ def text_cell(spans: Iterable[Span]) -> Cell:
 
 
 def join_spans(lines: Iterable[list[Span]], between: str) -> list[Span]:
-    """Join the non-empty lines into one list of spans, with `between` as the separator."""
     return [span for line in lines if line for span in ((between, PLAIN), *line)][1:]
 
 
 def cell_of(value: Value, font: Font = PLAIN) -> Cell:
-    """Return a cell with one value in one font."""
     if isinstance(value, str):
         return text_cell([(value, font)])
     return Cell(value, struck=font.struck)
@@ -111,7 +106,6 @@ class Sheet:
     prose: set[int] = field(default_factory=set)
 
     def put(self, row: int, column: int, cell: Cell) -> None:
-        """Store one cell, unless it is empty."""
         if cell.is_filled():
             self.fill(range(row, row + 1), range(column, column + 1), cell)
 
@@ -124,12 +118,10 @@ class Sheet:
             self.rows.setdefault(row, {}).update(dict.fromkeys(columns, cell))
 
     def merge(self, row: int, column: int, height: int, width: int) -> None:
-        """Record a merged area, unless it is a single cell."""
         if height > 1 or width > 1:
             self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 
     def put_prose(self, row: int, cell: Cell) -> None:
-        """Store a paragraph that is outside any table as a row of one cell."""
         self.put(row, 0, cell)
         self.prose.add(row)
 

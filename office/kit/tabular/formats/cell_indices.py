@@ -1,8 +1,4 @@
-"""Keeps the raised and lowered text of a cell, except where it is only a way to write a time.
-
-An index is a superscript or subscript. A span is a piece of text with its font, whose `shift` says
-whether it is raised or lowered.
-"""
+"""Keeps the raised and lowered text of a cell, except where it is only a way to write a time."""
 
 import re
 from collections.abc import Iterator

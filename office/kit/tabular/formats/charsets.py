@@ -23,7 +23,6 @@ _ONLY_IN_UNICODE = re.compile(r"[\u1ea0-\u1ef9]")
 
 
 def decode_start(data: bytes) -> str:
-    """Decode the start of a file leniently, for format detection."""
     return data[:_SAMPLE].decode(_unicode_form(data), "replace").lstrip()
 
 
@@ -52,7 +51,6 @@ def decode(data: bytes) -> str:
 
 
 def _unicode_form(data: bytes) -> str:
-    """Return the codec of a Unicode file, from its byte-order mark or its zero bytes."""
     for mark, form in _MARKS.items():
         if data.startswith(mark):
             return form

@@ -16,13 +16,11 @@ if TYPE_CHECKING:
 
 
 def read_docx(package: Package, book: Book) -> None:
-    """Read a document's paragraphs and tables onto one sheet."""
     body, paragraphs = open_docx(package, as_values=True)
     lay_out(_blocks(body, paragraphs), book.add_sheet())
 
 
 def open_docx(package: Package, *, as_values: bool = False) -> tuple[Element, Paragraphs]:
-    """Return a document's body and the reader of its paragraphs."""
     document = package.tree(package.main_part())
     body = child(document, "body")
     for further in document.findall("body")[1:]:  # programs that merge files write several
@@ -34,7 +32,6 @@ def open_docx(package: Package, *, as_values: bool = False) -> tuple[Element, Pa
 
 
 def margins_of(package: Package) -> list[Element]:
-    """Return a document's headers and footers."""
     links = package.links(package.main_part()).values()
     parts = {link.part for link in links if link.kind in ("header", "footer")}
     return [as_printed(package.tree(part)) for part in sorted(parts) if part in package]
@@ -47,7 +44,6 @@ def paragraph_reader(package: Package, *, as_values: bool = False) -> Paragraphs
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
-    """Yield an element's paragraphs and tables in order, with those of its text boxes."""
     for element in find_nearest(parent, "p", "tbl"):
         if element.tag == "tbl":
             yield table_of(element, paragraphs)
@@ -90,5 +86,4 @@ def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> d
 
 
 def _continues(cell: Element, merge: str) -> bool:
-    """Return whether a cell continues a merged one, above it or to its left."""
     return cell.find(merge) is not None and setting(cell, merge) != "restart"

@@ -1,7 +1,6 @@
 """Writes out the Word fields that store no text: their value, or a note that it is missing.
 
-A field is a code whose result Word computes, such as a number, a date or a checkbox. Its
-instruction is that code. A note is a placeholder that refers the reader to the original file.
+A field is a code whose result Word computes, such as a number, a date or a checkbox.
 """
 
 import re
@@ -40,7 +39,6 @@ class Field:
 
     @property
     def name(self) -> str:
-        """The field's type in capitals, such as `SEQ`."""
         instruction = self.instruction.strip().lstrip("\\")
         return re.split(r"[\s\\]|(?<==)", instruction, maxsplit=1)[0].upper()
 
@@ -93,7 +91,6 @@ def _fields(part: Element) -> Iterator[Field]:
 
 
 def _walk(parent: Element, style: str) -> Iterator[tuple[Element, str]]:
-    """Yield the texts and marks of fields in document order, each with its paragraph's style."""
     for element in parent:
         if element.tag in ("fldSimple", "fldChar", "instrText", "t", "sym"):
             yield element, style
@@ -120,7 +117,6 @@ def _value(field: Field) -> Element | None:
 
 
 def _choice(menu: Element) -> Element:
-    """Return the chosen entry of a drop-down field."""
     entries = dict(enumerate(entry.get("val", "") for entry in menu.findall("listEntry")))
     chosen = integer(child(menu, "result").get("val") or setting(menu, "default"))
     if entries and chosen not in entries:
@@ -129,7 +125,6 @@ def _choice(menu: Element) -> Element:
 
 
 def _number(instruction: str, count: int) -> str:
-    """Return an AUTONUM field's number, in its series and with its separator."""
     series = (_SERIES[word] for word in re.findall(r"\w+", instruction) if word in _SERIES)
     separator = re.search(r'\\s\s*"?([^\s"\\])', instruction)
     return format_number(count, next(series, "1")) + (separator[1] if separator else ".")
@@ -142,7 +137,6 @@ def _text(text: str, tag: str = MADE_TEXT) -> Element:
 
 
 def _put(field: Field, value: Element) -> None:
-    """Make the value a child of a run, where the reader of paragraphs finds it."""
     if field.mark.tag == "fldSimple":
         SubElement(field.mark, "r").append(value)
     else:

@@ -1,8 +1,4 @@
-"""Lays Word's paragraphs and tables out on one sheet, one below the other.
-
-A sheet is a grid of rows and columns, as in a spreadsheet. A block is a table, or a paragraph as a
-list of spans: pieces of text with their fonts.
-"""
+"""Lays Word's paragraphs and tables out on one sheet, one below the other."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -27,7 +23,6 @@ Block = list[Span] | Table
 
 
 def lay_out(blocks: Iterable[Block], sheet: Sheet, number: int = 1) -> int:
-    """Put blocks on a sheet from a row on, and return the first row that is still free."""
     for block in blocks:
         if isinstance(block, Table):
             number = _lay_out_table(block, sheet, number)
@@ -38,7 +33,6 @@ def lay_out(blocks: Iterable[Block], sheet: Sheet, number: int = 1) -> int:
 
 
 def _lay_out_table(table: Table, sheet: Sheet, number: int) -> int:
-    """Put a table on a sheet from a row on, and return the first row that is still free."""
     for row in table.rows:
         if _is_frame(row, table):
             number = lay_out((block for cell in row for block in cell.blocks), sheet, number)

@@ -56,12 +56,10 @@ class Numbering:
                     self._restarts[name, integer(override.get("ilvl"))] = integer(start)
 
     def depth_of(self, name: str, style: str | None, default: int) -> int:
-        """Return the level of a list that is tied to a paragraph style."""
         levels = self._levels.get(name, {}).items()
         return next((at for at, level in levels if setting(level, "pStyle") == style), default)
 
     def next_label(self, name: str, depth: int) -> str:
-        """Advance a list's counter and return the paragraph's label."""
         level = self._levels.get(name, {}).get(depth)
         if level is None:
             return ""
@@ -111,7 +109,6 @@ def _series(level: Element) -> str:
 
 
 def format_number(number: int, first: str) -> str:
-    """Return a number in the series that begins with `first`."""
     if not first.isalpha() or not 0 < number <= _LAST_IN_LETTERS:
         return str(number).zfill(len(first)) if first else ""
     if first in {"a", "A"}:
@@ -125,7 +122,6 @@ def format_number(number: int, first: str) -> str:
 
 
 def _definitions(root: Element) -> dict[str, Element]:
-    """Return the lists' definitions by id, following those that only link to a style."""
     definitions = root.findall("abstractNum")
     styled = {
         style: definition

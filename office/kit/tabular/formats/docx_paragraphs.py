@@ -1,8 +1,7 @@
 """The text of Word's paragraphs as it is printed, with all tracked changes accepted.
 
-A run is Word's element for text with one format. A span is the resulting text with its font. An
-index is a superscript or subscript, and its shift says which. The font name `DECODED` marks text
-that is Unicode already, and must not be converted from an old Vietnamese font.
+The font name `DECODED` marks text that is Unicode already, and must not be converted from an old
+Vietnamese font.
 """
 
 import re
@@ -49,7 +48,6 @@ def find_nearest(parent: Element, *tags: str) -> Iterator[Element]:
 
 
 def is_mark_deleted(paragraph: Element) -> bool:
-    """Return whether a tracked change has deleted or moved the mark that ends a paragraph."""
     return any(change.tag in IGNORED_TAGS for change in child(paragraph, "pPr/rPr"))
 
 
@@ -81,7 +79,6 @@ class Paragraphs:
         self._normal = next(defaults, "")
 
     def read(self, paragraph: Element) -> list[Span]:
-        """Return a paragraph's printed text with its fonts, beginning with its list label."""
         styles = self.styles_of(paragraph)
         font = self._font
         for style in styles:
@@ -98,7 +95,6 @@ class Paragraphs:
         return [(label, _font(child(paragraph, "pPr"), font))] if label else spans
 
     def shown_runs(self, paragraph: Element) -> Iterator[Element]:
-        """Yield the runs and equations that are neither deleted nor hidden."""
         by_style = _styles_hide_text(self.styles_of(paragraph))
         runs = find_nearest(paragraph, "r", *_EQUATIONS)
         return (run for run in runs if not self._is_hidden(run, by_style))
@@ -114,11 +110,9 @@ class Paragraphs:
         )
 
     def styles_of(self, paragraph: Element) -> list[Element]:
-        """Return a paragraph's style chain, base style first."""
         return self._inherited(setting(paragraph, "pPr/pStyle", self._normal))
 
     def _inherited(self, name: str) -> list[Element]:
-        """Return a style chain, base style first."""
         styles: dict[str, Element] = {}
         while name in self._styles and name not in styles and len(styles) < _LONGEST_CHAIN:
             styles[name] = self._styles[name]
@@ -126,7 +120,6 @@ class Paragraphs:
         return list(reversed(styles.values()))
 
     def _spans(self, paragraph: Element, font: Font) -> list[Span]:
-        """Return the texts of a paragraph's visible runs, with raised and lowered ones handled."""
         spans: list[Span] = []
         # Word cuts runs anywhere, also inside an index.
         for shift, runs in groupby(self.shown_runs(paragraph), self._shift):
@@ -150,7 +143,6 @@ class Paragraphs:
         ]
 
     def _owners(self, run: Element) -> list[Element]:
-        """Return the elements that set a run's properties: its styles, and then the run itself."""
         return [*self._inherited(setting(child(run, "rPr"), "rStyle")), run]
 
     def _shift(self, run: Element) -> str:
@@ -178,7 +170,6 @@ class Paragraphs:
 
 
 def _styles_hide_text(styles: list[Element]) -> bool:
-    """Return whether a style chain, base style first, hides its text."""
     hidden = False
     for style in styles:
         hidden = is_on(child(style, "rPr"), "vanish", hidden)
@@ -200,7 +191,6 @@ def _manual_shift(run: Element) -> str:
 
 
 def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
-    """Yield raised or lowered spans rewritten as plain text, such as "²"."""
     for _, group in groupby(spans, lambda span: span[1].struck):
         texts, fonts = zip(*group, strict=True)
         text = "".join(texts)
@@ -208,7 +198,6 @@ def _as_index(spans: list[Span], shift: str) -> Iterator[Span]:
 
 
 def _span(element: Element, font: Font) -> Span:
-    """Return the text and font of one element of a run, with symbols decoded."""
     if element.tag in ("gap", MADE_TEXT):  # a gap notes something that is no text
         return element.text or "", font._replace(name=DECODED)
     if element.tag == "sym":

@@ -85,7 +85,6 @@ def _join_paragraphs(story: Element) -> None:
 
 
 def _content(paragraph: Element) -> list[Element]:
-    """Return a paragraph's elements without its properties, for moving them into another."""
     if _is_drop_cap(paragraph):  # it is lowered, and yet no index
         for position in paragraph.iter("position"):
             position.clear()

@@ -26,7 +26,6 @@ from office.kit.word_text.indices import LOWERED, RAISED
 
 
 def read_excel_xml(root: Element, book: Book) -> None:
-    """Add each worksheet of the XML tree to the book, with its fonts and number formats."""
     fonts: dict[str, Font] = {}
     formats: dict[str, NumberFormat] = {}
     for style in child(root, "Styles"):
@@ -42,7 +41,6 @@ def read_excel_xml(root: Element, book: Book) -> None:
 
 
 def _number_format(style: Element, formats: dict[str, NumberFormat]) -> NumberFormat:
-    """Return a style's number format or, if it sets none, that of its parent in `formats`."""
     if style.find("NumberFormat") is None:
         return formats.get(style.get("Parent", "Default"), NumberFormat.NUMBER)
     code = child(style, "NumberFormat").get("Format", "")
@@ -65,7 +63,6 @@ def _places(parent: Element, tag: str, more: str) -> Iterator[tuple[int, int, El
 def _read_table(
     table: Element, sheet: Sheet, fonts: dict[str, Font], formats: dict[str, NumberFormat]
 ) -> None:
-    """Copy a worksheet's cells, merged areas and hidden rows and columns onto a sheet."""
     column_styles: dict[int, str | None] = {}
     for place, count, column in _places(table, "Column", "Span"):
         places = range(place, min(place + count, ALL_COLUMNS))
@@ -86,7 +83,6 @@ def _read_table(
 
 
 def _cell(data: Element, font: Font, number_format: NumberFormat) -> Cell:
-    """Convert a `Data` element to a cell, according to its type."""
     kind = data.get("Type")
     text = (data.text or "").strip()
     if kind == "Number" and text:
@@ -99,7 +95,6 @@ def _cell(data: Element, font: Font, number_format: NumberFormat) -> Cell:
 
 
 def _spans(element: Element, inherited: Font) -> Iterator[Span]:
-    """Yield the pieces of a rich text, each with its font."""
     shift = {"Sup": RAISED, "Sub": LOWERED}.get(element.tag, inherited.shift)
     struck = inherited.struck or element.tag == "S"
     font = Font(element.get("Face", inherited.name), struck, shift=shift)

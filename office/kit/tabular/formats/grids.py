@@ -1,8 +1,4 @@
-"""Converts a parsed workbook into compact grids of Unicode text.
-
-A grid is one sheet as plain rows of values, without fonts. A passage is one text with its fonts, as
-the converter of old Vietnamese encodings takes it.
-"""
+"""Converts a parsed workbook into compact grids of Unicode text."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
@@ -97,7 +93,6 @@ def _name(sheet: Sheet) -> Passage:
 
 
 def _passages(sheet: Sheet) -> Iterator[Passage]:
-    """Yield a sheet's name and its texts, grouped by column, for the detection of old fonts."""
     yield _name(sheet)
     for cells in sheet.rows.values():
         for column, cell in cells.items():

@@ -43,7 +43,6 @@ def parse(xml: bytes) -> Element:
 
 
 def _local(name: str) -> str:
-    """Return a name without its namespace prefix."""
     return name.rpartition(":")[2]
 
 
@@ -52,7 +51,6 @@ def _refuse(*_: object) -> None:
 
 
 def child(element: Element, path: str) -> Element:
-    """Return the first element at a path, or an empty one."""
     match = element.find(path)
     return Element("") if match is None else match
 

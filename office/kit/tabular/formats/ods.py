@@ -128,7 +128,6 @@ class _Table:
 
 
 def _value(cell: Element) -> Value:
-    """Return a cell's value; None if it is the text that the cell shows."""
     kind = cell.get("value-type")
     if kind in {"float", "percentage", "currency"} and cell.get("value"):
         return number_of(float(cell.attrib["value"]))
@@ -141,8 +140,6 @@ def _value(cell: Element) -> Value:
 
 
 class Styles:
-    """A document's named styles, with their fonts and number formats."""
-
     def __init__(self, *roots: Element) -> None:
         self._styles = {style.get("name"): style for root in roots for style in root.iter("style")}
         self._formats = {
@@ -181,13 +178,11 @@ class Styles:
         return self.number_format(style.get("parent-style-name"))
 
     def hides(self, table: Element) -> bool:
-        """Return whether a sheet's style hides it."""
         style = self._styles.get(table.get("style-name", ""))
         return style is not None and child(style, "table-properties").get("display") == "false"
 
 
 def _number_format(style: Element) -> NumberFormat:
-    """Classify a date or number style by the parts that it shows."""
     shown = {part.tag for part in style}
     if style.tag == "number-style":
         has_sign = any("%" in (part.text or "") for part in style)

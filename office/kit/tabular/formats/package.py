@@ -1,7 +1,4 @@
-"""Reads the ZIP container of a workbook or document, within size limits.
-
-A part is one file inside the container.
-"""
+"""Reads the ZIP container of a workbook or document, within size limits."""
 
 import io
 import posixpath
@@ -79,7 +76,6 @@ class Package:
         return parse(xml)
 
     def links(self, name: str) -> dict[str, Link]:
-        """Return the parts that a part of Open XML refers to, by their ids."""
         folder, file = posixpath.split(name)
         rels_path = posixpath.join(folder, "_rels", f"{file}.rels")
         links = {}
@@ -90,7 +86,6 @@ class Package:
         return links
 
     def linked(self, name: str, kind: str) -> Element:
-        """Return the XML of a part's styles, numbering or the like; empty if it has none."""
         for link in self.links(name).values():
             if link.kind == kind and link.part in self:
                 return self.tree(link.part)

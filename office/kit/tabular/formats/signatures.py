@@ -42,7 +42,6 @@ def reject_unsupported(data: bytes) -> None:
 
 
 def unsupported_package_error(main_part: str) -> Unreadable:
-    """Return the error for an unsupported ZIP file."""
     if main_part.startswith("ppt/"):
         return Unreadable("office.import.file_slides")
     if main_part.startswith("xl/"):

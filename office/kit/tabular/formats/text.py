@@ -64,7 +64,6 @@ def read_text(text: str, book: Book) -> None:
 
 
 def _is_prose(record: _Record, separator: str, in_table: bool) -> bool:
-    """Return whether a line is a paragraph rather than a row of a table."""
     if separator not in _PUNCTUATION:
         return len(record.fields) < 2
     # Above a table, a title may have commas of its own; a spreadsheet pads it with more.
@@ -84,7 +83,6 @@ def _separator(lines: list[str]) -> str:
 
 
 def _count_fitting_rows(lines: list[str], separator: str) -> int:
-    """Return how many rows of a table this separator makes, or 0 if it makes no table."""
     records = list(_records(lines, separator))
     if (top := _headings_at(records, separator)) is not None:
         return sum(len(record.fields) == len(records[top].fields) for record in records[top:])
@@ -198,7 +196,6 @@ def _aligned(records: list[_Record]) -> Iterator[_Record]:
 
 
 def _starts(line: str) -> list[int]:
-    """Return the positions at which the fields of a line aligned with spaces begin."""
     return [field.start() for field in _BETWEEN_GAPS.finditer(line)]
 
 

@@ -20,8 +20,6 @@ _LENGTH = re.compile(r"(-?)P(?:(\d+)D)?T?(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?")
 
 
 class NumberFormat(Enum):
-    """How a cell's format interprets its number."""
-
     NUMBER = auto()
     MOMENT = auto()
     LENGTH = auto()
@@ -115,7 +113,6 @@ def _length(seconds: int) -> Value:
 
 
 def _moment(when: datetime) -> Moment:
-    """Return a cell's date and time, leaving out the part that it does not really have."""
     if when.year == _EPOCH.year:  # spreadsheets store a bare time on this date
         return Moment(hour=when.time())
     return Moment(when.date(), None if when.time() == time() else when.time())

@@ -79,13 +79,11 @@ def read_xls(data: bytes, book: Book) -> None:
 
 
 def _used(source: xlrd.sheet.Sheet) -> list[tuple[int, int]]:
-    """Return the row and column of every cell that is not empty."""
     rows = enumerate(map(source.row_types, range(source.nrows)))
     return [(row, column) for row, kinds in rows for column, kind in enumerate(kinds) if kind]
 
 
 def _add_sheet(source: xlrd.sheet.Sheet, book: Book) -> Sheet:
-    """Add an empty sheet with the source's name, merged areas and hidden rows and columns."""
     sheet = book.add_sheet(source.name, hidden=bool(source.visibility))
     sheet.hidden_rows = {row + 1 for row, info in source.rowinfo_map.items() if info.hidden}
     sheet.hidden_columns = {column for column, info in source.colinfo_map.items() if info.hidden}
@@ -96,7 +94,6 @@ def _add_sheet(source: xlrd.sheet.Sheet, book: Book) -> Sheet:
 
 
 def _cell(workbook: xlrd.book.Book, source: xlrd.sheet.Sheet, row: int, column: int) -> Cell:
-    """Convert one of xlrd's cells, with its fonts and its number as the format shows it."""
     kind = source.cell_type(row, column)
     value = source.cell_value(row, column)
     style = workbook.xf_list[source.cell_xf_index(row, column)]
@@ -157,7 +154,6 @@ def survey(stream: bytes) -> Survey:
 
 
 def _records(stream: bytes) -> Iterator[tuple[int, int]]:
-    """Yield the offset and type of each record in a workbook stream."""
     offset = 0
     while offset + _HEAD.size <= len(stream):
         kind, length = _HEAD.unpack_from(stream, offset)

@@ -57,7 +57,6 @@ def read_xlsx(package: Package, book: Book) -> None:
 
 
 def _read_sheet(root: Element, sheet: Sheet, cells: _Cells) -> None:
-    """Copy a worksheet's cells, merged areas and hidden rows and columns onto a sheet."""
     number = 0
     for row in root.iterfind("sheetData/row"):
         number = int(float(row.get("r", number + 1)))
@@ -77,13 +76,11 @@ def _read_sheet(root: Element, sheet: Sheet, cells: _Cells) -> None:
 
 
 def _is_hidden(line: Element, size: str) -> bool:
-    """Return whether a row or column is hidden, or has a `size` of zero."""
     return is_true(line.get("hidden")) or float(line.get(size) or 1) == 0
 
 
 @lru_cache(maxsize=512)
 def _column(letters: str) -> int:
-    """Return the index, from 0, of a column's letters."""
     if not re.fullmatch("[A-Za-z]{1,3}", letters):
         raise ValueError("no column")
     number = 0
@@ -105,8 +102,6 @@ def _corner(address: str, row: int, column: int) -> tuple[int, int]:
 
 
 class _Cells:
-    """Reads cells with the texts and styles that all sheets share."""
-
     def __init__(self, texts: Element, styles: Element, *, since_1904: bool) -> None:
         self._texts = texts.findall("si")
         self._styles = _styles(styles)
@@ -142,7 +137,6 @@ class _Cells:
 
 
 def _styles(root: Element) -> dict[int, tuple[Font, NumberFormat]]:
-    """Return the font and number format of each cell style, by its index."""
     fonts = {
         index: Font(setting(font, "name"), is_on(font, "strike"))
         for index, font in enumerate(root.iterfind("fonts//font"))
@@ -158,7 +152,6 @@ def _styles(root: Element) -> dict[int, tuple[Font, NumberFormat]]:
 
 
 def _rich_text(text: Element, font: Font) -> Cell:
-    """Return a cell from a string element, whose runs (`r`) may have fonts of their own."""
     return text_cell(
         (_unescaped(letters), _font_of(run, font))
         for run in (text, *text.findall("r"))
@@ -175,7 +168,6 @@ def _font_of(run: Element, of_cell: Font) -> Font:
 
 
 def _unescaped(text: str) -> str:
-    """Return a text with Excel's escapes, such as `_x000D_`, decoded."""
     return _ESCAPED.sub(lambda match: chr(int(match[1], 16)), text).replace("\r\n", "\n")
 
 

@@ -23,7 +23,6 @@ def main(purpose: str, source: str, target: str) -> None:
 
 
 def _explain(error: Exception) -> UserError:
-    """Turn any failure into an error that the administrator can read."""
     match error:
         case UserError():
             return error

@@ -26,7 +26,6 @@ def convert(source: Path, weights: Weights, target: Path) -> None:
 
 
 def _encoder(config: dict[str, Any], weights: Weights) -> Any:
-    """Build CTranslate2's description of the encoder, filled with the weights."""
     spec = specs.TransformerEncoderSpec(
         config["num_hidden_layers"],
         config["num_attention_heads"],
@@ -48,7 +47,6 @@ def _encoder(config: dict[str, Any], weights: Weights) -> Any:
 
 
 def _layer(layer: Any, weights: Weights, name: str) -> None:
-    """Assign the weights of the layer `name`."""
     inputs = (f"{name}.attention.self.{part}" for part in ("query", "key", "value"))
     set_linear(layer.self_attention.linear[0], weights, *inputs)
     set_linear(layer.self_attention.linear[1], weights, f"{name}.attention.output.dense")

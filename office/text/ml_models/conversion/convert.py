@@ -1,7 +1,4 @@
-"""Converts a folder of model files, and tries the result out.
-
-A purpose is what a model is used for: "speech" or "similarity".
-"""
+"""Converts a folder of model files, and tries the result out."""
 
 import shutil
 from pathlib import Path

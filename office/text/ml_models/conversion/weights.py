@@ -50,5 +50,4 @@ def set_linear(spec: Any, weights: Weights, *names: str) -> None:
 
 
 def set_norm(spec: Any, weights: Weights, name: str) -> None:
-    """Assign the named weight and bias to a layer normalisation."""
     spec.gamma, spec.beta = weights[f"{name}.weight"], weights[f"{name}.bias"]

@@ -31,7 +31,6 @@ def convert(source: Path, weights: Weights, target: Path) -> None:
 
 
 def _spec(config: dict[str, Any], weights: Weights) -> Any:
-    """Build CTranslate2's description of the model, filled with the weights."""
     sizes = (
         "encoder_layers",
         "encoder_attention_heads",
@@ -52,7 +51,6 @@ def _spec(config: dict[str, Any], weights: Weights) -> Any:
 
 
 def _layer(layer: Any, weights: Weights, name: str) -> None:
-    """Assign the weights of the encoder's or decoder's layer `name`."""
     _attention(layer.self_attention, weights, f"{name}.self_attn", ("qkv", ["out"]))
     if name.startswith("decoder"):
         _attention(layer.attention, weights, f"{name}.encoder_attn", ("q", "kv", ["out"]))
@@ -82,7 +80,6 @@ def _configure(result: Any, config: dict[str, Any], vocabulary: list[str]) -> No
 
 
 def _vocabulary(tokenizer: dict[str, Any], size: int) -> list[str]:
-    """Return the tokens in the order of their ids, filled up to `size` with timestamps."""
     ids = tokenizer["model"]["vocab"] | {t["content"]: t["id"] for t in tokenizer["added_tokens"]}
     by_id = {id: token for token, id in ids.items()}
     tokens = [by_id.get(id, "") for id in range(min(max(by_id) + 1, size))]

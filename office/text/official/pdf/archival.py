@@ -72,7 +72,6 @@ class _Producer(OutputProducer):
     _appearances: list[Any]
 
     def _add_annotation_appearance_streams(self) -> None:
-        """Let fpdf2 write the fields' appearances, and remember them for `_add_fonts`."""
         first = len(self.pdf_objs)
         super()._add_annotation_appearance_streams()
         self._appearances = self.pdf_objs[first:]
@@ -95,7 +94,6 @@ class _Producer(OutputProducer):
         self.fpdf._compliance = None
 
     def _finalize_catalog(self, catalog_obj: Any, *args: Any, **parts: Any) -> None:
-        """List the signature fields of all pages as the document's form."""
         super()._finalize_catalog(catalog_obj, *args, **parts)
         widgets = PDFArray()
         for page in self.fpdf.pages.values():

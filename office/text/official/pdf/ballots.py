@@ -1,8 +1,4 @@
-"""Lay out a ballot, and choose how many copies share a page. Measures are in millimetres.
-
-A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
-face is a font's size and style, and a frame is a column of text.
-"""
+"""Lay out a ballot, and choose how many copies share a page. Measures are in millimetres."""
 
 from typing import NamedTuple
 
@@ -55,7 +51,6 @@ def lay_out_ballot(typesetter: Typesetter, printout: Printout, ballots: Ballots)
 def _strips(
     typesetter: Typesetter, printout: Printout, ballots: Ballots, width: float
 ) -> list[Strip]:
-    """Lay out one ballot: its heading, question, choices or sections, hint and stamp."""
     flush_left = Frame(0, width, "left")
     strips: list[Strip] = []
     for text, face in (

@@ -1,8 +1,4 @@
-"""Lays out a paper's blocks, which are paragraphs, tables and pictures, for the PDF.
-
-A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
-face is a font's size and style, a frame is a column of text, and a rule is a drawn line.
-"""
+"""Lays out a paper's blocks, which are paragraphs, tables and pictures, for the PDF."""
 
 from collections.abc import Iterable
 from itertools import accumulate, zip_longest
@@ -50,7 +46,6 @@ PRINTOUT = Layout(13, 10, Frame(align="left"), gap=1, row_padding=1.4, tick_boxe
 
 
 def body(typesetter: Typesetter, blocks: Iterable[Block], layout: Layout = STANDARD) -> list[Strip]:
-    """Lay out blocks one below the other, with gaps between them."""
     strips: list[Strip] = []
     gap = GAP
     for block in map(display_block, blocks):
@@ -65,7 +60,6 @@ def body(typesetter: Typesetter, blocks: Iterable[Block], layout: Layout = STAND
 
 
 def tick_box(left: float, side: float, *, ticked: bool = False) -> Strip:
-    """Return a strip with a square box, which has a cross if it is ticked."""
     rules = [Box(left, y, side, 0) for y in (0, side)]
     rules += [Box(x, 0, 0, side) for x in (left, left + side)]
     if ticked:
@@ -101,7 +95,6 @@ def _salutation(typesetter: Typesetter, words: str, names: list[str], face: Face
 
 
 def _picture(picture: Picture) -> Strip:
-    """Return a strip with the picture centred, scaled to fit the page."""
     width, height = fit_size(picture.png, min(picture.width or WIDTH, WIDTH))
     return Strip(height, picture=(picture, Box((WIDTH - width) / 2, 0, width, height)))
 

@@ -1,8 +1,6 @@
 """Lays out what Decree 30/2020 puts around a text: letterhead, title, signatures, recipients.
 
-A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
-face is a font's size and style, a frame is a column of text, and a rule is a drawn line. A signer's
-capacity is the office in which they sign.
+A signer's capacity is the office in which they sign.
 """
 
 from datetime import date
@@ -43,7 +41,6 @@ BESIDE = 20  # lines of recipients that stay with the signatures
 
 
 def strips_of(typesetter: Typesetter, official: Official) -> list[Strip]:
-    """Lay out a whole paper: letterhead, title, body, signatures and annexes."""
     strips = [_letterhead(typesetter, official)]
     if not texts.letter_subject(official):
         strips += _title(typesetter, official.kind.upper(), official.title)
@@ -64,12 +61,10 @@ def strips_of(typesetter: Typesetter, official: Official) -> list[Strip]:
 
 
 def _rule(frame: Frame, length: float) -> Strip:
-    """Return a horizontal line in the middle of a frame."""
     return Strip(3.5, rules=[Box(frame.left + (frame.width - length) / 2, 1.2, length, 0)])
 
 
 def _letterhead(typesetter: Typesetter, official: Official) -> Strip:
-    """Lay out the issuer and the national motto, with the number and date below them."""
     language = official.language
     motto = text(language, "office.paper_motto")
     issuer = texts.issuer(official.council)
@@ -126,7 +121,6 @@ def _blank(
 
 
 def _title(typesetter: Typesetter, kind: str, title: str, reference: str = "") -> list[Strip]:
-    """Lay out the paper's kind and title, with a rule below."""
     lines = add_gap(_balanced(typesetter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
     lines += _balanced(typesetter, reference, Face(13, italic=True), Frame()) if reference else []
     length = texts.rule_length([title or kind, reference], WIDTH)
@@ -145,7 +139,6 @@ def _balanced(typesetter: Typesetter, words: str, face: Face, frame: Frame) -> l
 
 
 def _signatures(typesetter: Typesetter, official: Official) -> list[Strip]:
-    """Lay out the signers' capacities and names, with fields for their signatures and the seal."""
     signers = official.signers or (Signer("", "", ""),)
     width = WIDTH / max(2, len(signers))
     frames = [Frame(WIDTH - width * at, width) for at in range(len(signers), 0, -1)]
@@ -169,7 +162,6 @@ def _signatures(typesetter: Typesetter, official: Official) -> list[Strip]:
 
 
 def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> list[Strip]:
-    """Put the recipients beside a single signer, or below several."""
     count = BESIDE if signers == 1 else 0
     whole = beside(signed, lines[:count])
     whole.gap, whole.keep = 2 * GAP, 0 < len(lines[count:]) <= BESIDE
@@ -180,7 +172,6 @@ def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> l
 
 
 def _recipients(typesetter: Typesetter, official: Official) -> list[Strip]:
-    """Lay out `Nơi nhận:` and its list."""
     frame, names = Frame(0, 76, "left"), recipient_lines(official)
     label = text(official.language, "official.recipients")
     lines = typesetter.lines(label, Face(12, bold=True, italic=True), frame) if names else []

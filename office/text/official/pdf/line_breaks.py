@@ -1,7 +1,7 @@
 """Breaks text into lines for the PDF.
 
 fpdf2's own way measures a line anew for each letter, which is too slow for a session's minutes.
-Each line becomes a `Strip`, a horizontal band of the page. A face is a font's size and style.
+Each line becomes a `Strip`, a horizontal band of the page.
 """
 
 import re
@@ -80,7 +80,6 @@ class Typesetter:
         yield from self._fit_word(word, frame.width - frame.indent) if word else ()
 
     def _fit_word(self, word: list[_Fragment], room: float) -> Iterator[list[_Fragment]]:
-        """Yield a word, or its letters if no line can hold it."""
         if self._visible_width(word) <= room:
             yield word
             return
@@ -93,7 +92,6 @@ class Typesetter:
             )
 
     def _visible_width(self, bits: list[_Fragment]) -> float:
-        """Return a width without the spaces at its end."""
         if not bits:
             return 0
         last = bits[-1]
@@ -116,7 +114,6 @@ class Typesetter:
     def _place_words(
         self, line: list[_Fragment], x: float, room: float, frame: Frame, full: bool
     ) -> list[Word]:
-        """Return a line's words with their positions, aligned or justified in the frame."""
         spare = room - self._visible_width(line)
         gaps = sum(bit.text.endswith(" ") for bit in line[:-1])
         stretch = spare / gaps if frame.align == "justify" and full and gaps else 0

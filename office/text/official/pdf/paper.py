@@ -1,8 +1,4 @@
-"""Draws the strips of an official paper on its pages.
-
-A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
-face is a font's size and style, and a rule is a drawn line.
-"""
+"""Draws the strips of an official paper on its pages."""
 
 import io
 from collections.abc import Iterable
@@ -61,7 +57,6 @@ def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
 
 
 def _draw_ballots(paper: _Pages, layout: BallotLayout, copies: int) -> None:
-    """Draw the copies of a ballot in a grid, with lines to cut along."""
     width = paper.w / layout.columns
     height = paper.h / layout.rows
     for number, strips in enumerate(layout.pages * copies):
@@ -80,7 +75,6 @@ def _draw_ballots(paper: _Pages, layout: BallotLayout, copies: int) -> None:
 
 @cache
 def _plain_letters() -> frozenset[str]:
-    """Return the letters that need neither shaping nor another font."""
     return frozenset(value for value in supported_characters(FAMILY) if not combining(value))
 
 
@@ -98,8 +92,6 @@ def _regular_shaper() -> HarfBuzzFont:
 
 
 class _Pages(A4PdfWriter):
-    """A PDF that measures text and draws strips."""
-
     _face: Face | None = None
 
     def normalize_text(self, text: str) -> str:
@@ -116,7 +108,6 @@ class _Pages(A4PdfWriter):
         return self.get_string_width(text)
 
     def draw(self, strip: Strip, top: float, left: float = LEFT) -> None:
-        """Draw a strip's words, rules, signature fields and picture at a position."""
         for x, baseline, text, face in strip.words:
             self._use_face(face)
             self._write(left + x, top + baseline, text)
@@ -137,7 +128,6 @@ class _Pages(A4PdfWriter):
             self.image(png, left + x, top + y, width, height, alt_text=picture.description)
 
     def _underline(self, words: list[Word], top: float, left: float) -> None:
-        """Draw one rule under each run of underlined words, including the spaces between them."""
         for (underlined, baseline), run in groupby(
             words, lambda word: (word.face.underlined, word[1])
         ):
@@ -149,7 +139,6 @@ class _Pages(A4PdfWriter):
                 self.line(left + run_words[0].x, y, left + end, y)
 
     def _write(self, x: float, baseline: float, text: str) -> None:
-        """Print text with its baseline at a position, shaping it if it has unusual letters."""
         if _plain_letters().issuperset(text):
             self.text(x, baseline, text)
             return
@@ -158,7 +147,6 @@ class _Pages(A4PdfWriter):
         self.multi_cell(self.w, self.font_size, text, align="L")
 
     def _use_face(self, face: Face) -> None:
-        """Switch to a face, unless it is the current one."""
         if face != self._face:
             family = f"{FAMILY}-italic" if face.italic else FAMILY
             self.write_in(family, face.size, bold=face.bold)

@@ -11,8 +11,6 @@ LEFT, TOP, WIDTH, HEIGHT = 30.0, 20.0, 165.0, 257.0
 
 
 class Face(NamedTuple):
-    """A font's size in points, and its style."""
-
     size: float
     bold: bool = False
     italic: bool = False
@@ -78,14 +76,12 @@ def beside(*columns: Iterable[Strip]) -> Strip:
 
 
 def keep_together(strips: list[Strip]) -> list[Strip]:
-    """Keep strips with each other and with what follows."""
     for strip in strips:
         strip.keep = True
     return strips
 
 
 def add_gap(strips: list[Strip], gap: float) -> list[Strip]:
-    """Leave a gap above the first strip."""
     if strips:
         strips[0].gap = gap
     return strips

@@ -1,7 +1,7 @@
 """Tells a paper's body from its letterhead, title, signatures and recipients.
 
-A block is a paragraph, a table or a picture. A file that this program made is recognised by its
-style names. In any other, the parts are told by their wording.
+A file that this program made is recognised by its style names. In any other, the parts are told by
+their wording.
 """
 
 import re
@@ -32,8 +32,6 @@ _ANNEX = re.compile(r"(phu luc|bieu|danh muc|danh sach|quy dinh|quy che)\b")
 
 
 class ParsedBlock(NamedTuple):
-    """A block of a Word file, with its styles and the bookmarks that touch it."""
-
     block: Block
     styles: frozenset[str]  # their names, in lower case
     marks: Counter[int]
@@ -55,7 +53,6 @@ def body_of(parsed: list[ParsedBlock], *, own_annexes: bool = False) -> list[Par
 
 
 def heading_of(parsed: list[ParsedBlock], look: styles.WordStyle) -> list[str]:
-    """Return the lines of the paper's kind or title, each with single spaces."""
     parts = (part for part in _heading(parsed) if look.name.lower() in part.styles)
     return [" ".join(line.split()) for part in parts for line in _lines(part.block) if line.strip()]
 
@@ -75,14 +72,12 @@ def _heading(parsed: list[ParsedBlock]) -> list[ParsedBlock]:
 
 
 def count_below_signatures(parsed: list[ParsedBlock]) -> int:
-    """Return how many blocks of our own file's body stand below its signatures."""
     signed = next((at for at, part in enumerate(parsed) if part.styles & _OURS), len(parsed))
     below = {id(part) for part in parsed[signed:]}
     return sum(id(part) in below for part in body_of(parsed))
 
 
 def _lines(block: Block) -> list[str]:
-    """Return the lines of a paragraph, or of all cells of a table."""
     if isinstance(block, Table):
         return [
             line
@@ -163,6 +158,5 @@ def _without_signatures(parsed: list[ParsedBlock]) -> Iterator[ParsedBlock]:
 
 
 def _starts_signature(line: str) -> bool:
-    """Return whether a line is a signer's capacity in capitals, or `Nơi nhận`."""
     words = normalize_text(line)
     return words == "noi nhan" or (line.isupper() and bool(_SIGNS.fullmatch(words)))

@@ -28,18 +28,15 @@ class KeyEntry(NamedTuple):
 
 
 def checksum(text: str) -> str:
-    """Return the checksum of a paragraph's text, ignoring its spacing."""
     return f"{zlib.crc32(' '.join(clean_for_print(text).split()).encode()):08x}"
 
 
 def bookmarked(runs: str, number: int) -> str:
-    """Wrap a paragraph's runs in the hidden bookmark with this number."""
     start = f'<w:bookmarkStart w:id="{number}" w:name="_nt{number}"/>'
     return f'{start}{runs}<w:bookmarkEnd w:id="{number}"/>'
 
 
 def listed(keyed: Sequence[Paragraph], origin: Origin | None) -> bytes:
-    """Return the XML part that lists the paragraphs' keys and the file's origin."""
     keys = "".join(
         f'<key name={quoteattr(paragraph.key)} sum="{checksum(paragraph.text)}"/>'
         for paragraph in keyed
@@ -65,7 +62,6 @@ def origin_in(package: Package) -> Origin | None:
 
 
 def _list_in(package: Package) -> Element | None:
-    """Return the root of a file's list of keys, if it has one."""
     for link in package.links(package.main_part()).values():
         if link.kind == "customXml" and link.part in package:
             root = package.tree(link.part)
@@ -97,7 +93,6 @@ def bookmarks_in(body: Element) -> dict[Element, Counter[int]]:
 
 
 def _walk_undeleted(parent: Element, gone: bool = False) -> Iterator[Element]:
-    """Yield all elements below one, except text that tracked changes delete or move away."""
     for element in parent:
         if not (gone and element.tag == "t"):
             yield element

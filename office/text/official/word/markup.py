@@ -19,12 +19,10 @@ _TEXT = '<w:t xml:space="preserve">'
 
 
 def twips(millimetres: float) -> int:
-    """Convert millimetres to Word's unit, a twentieth of a point."""
     return round(millimetres * 1440 / 25.4)
 
 
 def style(look: WordStyle, language: str) -> str:
-    """Return the XML that defines a paragraph style."""
     indent = f'<w:ind w:firstLine="{twips(10)}"/>' if look.align == "both" else ""
     level = "" if look.level is None else f'<w:outlineLvl w:val="{look.level}"/>'
     fonts = " ".join(f'w:{kind}="{LETTERS}"' for kind in ("ascii", "hAnsi", "eastAsia", "cs"))
@@ -61,35 +59,29 @@ def paragraph(look: WordStyle, content: str, settings: str = "") -> str:
 
 
 def line(look: WordStyle, text: str, settings: str = "") -> str:
-    """Return a paragraph of plain text."""
     return paragraph(look, runs(((text, ""),)), settings)
 
 
 def rule(room: float, length: float) -> str:
-    """Return a horizontal line of `length`, centred in a column that is `room` wide."""
     side = twips((room - length) / 2)
     border = '<w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="000000"/></w:pBdr>'
     return paragraph(RULE, "", f'{border}<w:ind w:left="{side}" w:right="{side}"/>')
 
 
 def cell(content: str, width: float, settings: str = "") -> str:
-    """Return a table's cell of this width around the XML `content`."""
     size = f'<w:tcW w:w="{twips(width)}" w:type="dxa"/>'
     return f"<w:tc><w:tcPr>{size}{settings}</w:tcPr>{content}</w:tc>"
 
 
 def row_of(cells: Iterable[str], settings: str) -> str:
-    """Return a table's row from the XML of its cells."""
     return f"<w:tr><w:trPr>{settings}</w:trPr>{''.join(cells)}</w:tr>"
 
 
 def row(contents: Iterable[str], widths: Sequence[float]) -> str:
-    """Return a row that no page break splits, from the content and width of each cell."""
     return row_of((cell(*entry) for entry in zip(contents, widths, strict=True)), "<w:cantSplit/>")
 
 
 def table(rows: Iterable[str], widths: Sequence[float], *, ruled: bool = False) -> str:
-    """Return a table as wide as the text from the XML of its rows, with borders if `ruled`."""
     grid = "".join(f'<w:gridCol w:w="{twips(width)}"/>' for width in widths)
     look, margin = ('<w:tblStyle w:val="TableGrid"/>', twips(1.2)) if ruled else ("", 0)
     margins = "".join(f'<w:{side} w:w="{margin}" w:type="dxa"/>' for side in ("left", "right"))

@@ -1,8 +1,4 @@
-"""Records in a DOCX which paper it was made from, with checksums that reveal later edits.
-
-This record is the file's origin, and a checksum is called a mark. A key is a paragraph's id, by
-which it is found again in an edited Word file.
-"""
+"""Records in a DOCX which paper it was made from, with checksums that reveal later edits."""
 
 from collections.abc import Iterable
 
@@ -54,7 +50,6 @@ def changed_parts(origin: Origin, paragraphs: Iterable[tuple[str, str]]) -> list
 
 
 def _part_marks(paragraphs: Iterable[tuple[str, str]]) -> dict[str, str]:
-    """Return the checksums of the letterhead, the signatures and the annexes."""
     words: dict[str, list[str]] = {"letterhead": [], "signatures": [], "annexes": []}
     for style, text in paragraphs:
         if words["annexes"] or style == styles.ANNEX.name.lower():
@@ -65,7 +60,6 @@ def _part_marks(paragraphs: Iterable[tuple[str, str]]) -> dict[str, str]:
 
 
 def _as_read_back(block: Block) -> Block:
-    """Return a block as the reader would return it, which encodes a picture anew."""
     shown = display_block(block)
     if not isinstance(shown, Picture):
         return block

@@ -48,7 +48,6 @@ def empty_file(title: str, author: str, language: str, now: int) -> Document:
 
 
 def _number(paragraph: Paragraph) -> None:
-    """Put the number of the page into a paragraph."""
     paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
     run = paragraph.add_run()
     run.font.size = HEAD

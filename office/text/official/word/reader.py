@@ -1,8 +1,6 @@
 """Reads the body of a Word file, whether this program made it ("ours") or not.
 
-A block is a paragraph, a table or a picture. A span is some text with its font. Old fonts have
-Vietnamese encodings from before Unicode, and are decoded. A key is a paragraph's id, by which it is
-found again in an edited Word file. The size of what is read is limited throughout.
+The size of what is read is limited throughout.
 """
 
 from collections import Counter
@@ -41,7 +39,6 @@ _STYLES = {look.name.lower(): style for style, look in LOOKS.items()}
 
 
 def blocks_in(docx: bytes) -> list[Block]:
-    """Return the blocks of a Word file's body."""
     return read_with(docx, lambda package: Reader(package).blocks())
 
 
@@ -61,8 +58,6 @@ def read_with[Result](docx: bytes, read: Callable[[Package], Result]) -> Result:
 
 
 class Text(NamedTuple):
-    """A paragraph whose letters may still be those of an old font."""
-
     spans: list[Span]
     style: str
     centred: bool
@@ -70,8 +65,6 @@ class Text(NamedTuple):
 
 
 class Grid(NamedTuple):
-    """A table whose letters may still be those of an old font."""
-
     rows: list[list[list[Span]]]
     widths: tuple[float, ...]
     styles: frozenset[str]
@@ -79,8 +72,6 @@ class Grid(NamedTuple):
 
 
 class Reader:
-    """Reads a Word file's paragraphs, tables and pictures as blocks."""
-
     ours = False  # its styles are known to be ours, even if its keys are gone
 
     def __init__(self, package: Package) -> None:
@@ -95,7 +86,6 @@ class Reader:
         self._keys = keys.listed_in(package)
 
     def _read(self) -> list[ParsedBlock]:
-        """Parse the whole file into blocks, converting old fonts to Unicode."""
         parts = list(self._parts())
         passages = (_passage(spans) for part in parts for spans in _all_spans(part))
         self._letters = to_unicode(passages)
@@ -116,7 +106,6 @@ class Reader:
         return self._keyed(body_of(self._read()))
 
     def _keyed(self, body: list[ParsedBlock]) -> list[Block]:
-        """Give each paragraph its key back, and join a list of addressees into one paragraph."""
         texts = [
             parsed_block.block.text if isinstance(parsed_block.block, Paragraph) else ""
             for parsed_block in body
@@ -131,12 +120,10 @@ class Reader:
         return join_addressees(keyed)
 
     def elements_of_body(self) -> Iterator[Element]:
-        """Yield paragraphs and tables up to our annexes."""
         every = find_nearest(self._body, "p", "tbl")
         return takewhile(lambda element: self._style(element) != ANNEX.name.lower(), every)
 
     def _parts(self) -> Iterator[Text | Grid | Picture | Paragraph]:
-        """Yield the file's paragraphs, tables and pictures in order, not yet decoded."""
         bookmarks = keys.bookmarks_in(self._body)
         for element in find_nearest(self._body, "p", "tbl"):
             if element.tag == "tbl":
@@ -148,7 +135,6 @@ class Reader:
             yield from self._pictures_in(element)
 
     def _pictures_in(self, element: Element) -> Iterator[Picture | Paragraph]:
-        """Yield the pictures in a paragraph or table, with a note for each that cannot be kept."""
         paragraphs = [element] if element.tag == "p" else find_nearest(element, "p")
         runs = (run for paragraph in paragraphs for run in self._paragraphs.shown_runs(paragraph))
         return filter(
@@ -156,7 +142,6 @@ class Reader:
         )
 
     def _style(self, paragraph: Element) -> str:
-        """Return the name of a paragraph's style, in lower case."""
         styles = self._paragraphs.styles_of(paragraph)
         return setting(styles[-1], "name").lower() if styles else ""
 
@@ -167,7 +152,6 @@ class Reader:
         return align == "center"
 
     def _grid(self, element: Element) -> Grid:
-        """Read a table's cells and column widths, or raise if the file has too many cells."""
         rows = [row for row in table_of(element, self._paragraphs).rows if row]
         ends = (cell.column + (cell.width if self.ours else 1) for row in rows for cell in row)
         count = max(ends, default=0)
@@ -204,7 +188,6 @@ class Reader:
         return Paragraph(gaps.PICTURE)
 
     def _picture_file(self, drawing: Element) -> bytes:
-        """Return what a drawing shows of its picture, or nothing if it is missing or too many."""
         link = self._links.get(child(drawing, ".//blip").get("embed", ""))
         self._pictures += 1
         wanted = link and link.part in self._package and self._pictures <= PICTURES_LIMIT
@@ -212,12 +195,10 @@ class Reader:
         return cropped(self._package.read(link.part), crop) if link and wanted else b""
 
     def _text(self, spans: list[Span]) -> str:
-        """Return the spans' words in Unicode, as Word shows them."""
         words = self._letters[_passage(spans)].text
         return clean_for_print(_in_shown_case(words, spans)).strip()
 
     def _to_block(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
-        """Decode a part of the file into a block."""
         if isinstance(part, Text):
             return ParsedBlock(self._paragraph(part), frozenset({part.style}), part.marks)
         if isinstance(part, Grid):
@@ -228,7 +209,6 @@ class Reader:
         return ParsedBlock(part, frozenset(), Counter())
 
     def _paragraph(self, part: Text) -> Paragraph:
-        """Decode a paragraph, and infer its style from our style's name or from its fonts."""
         words = self._text(part.spans)
         fonts = [font for letters, font in part.spans if any(map(str.isalnum, letters))]
         if part.centred:
@@ -262,22 +242,18 @@ def _in_shown_case(words: str, spans: list[Span]) -> str:
 
 
 def _unstruck(spans: list[Span]) -> list[Span]:
-    """Return the spans that are not struck through."""
     return [span for span in spans if not span[1].struck]
 
 
 def _passage(spans: list[Span]) -> Passage:
-    """Turn spans into the form in which `to_unicode` takes them."""
     return Passage(tuple(Run(letters, font.name) for letters, font in spans))
 
 
 def _bold(spans: list[Span]) -> list[list[Span]]:
-    """Return each run of neighbouring bold spans."""
     return [list(group) for bold, group in groupby(spans, lambda span: span[1].bold) if bold]
 
 
 def _all_spans(part: object) -> list[list[Span]]:
-    """Return every list of spans in a part that will be decoded by itself."""
     if isinstance(part, Text):
         return [part.spans, *_bold(part.spans)]
     return [cell for row in part.rows for cell in row] if isinstance(part, Grid) else []

@@ -1,7 +1,6 @@
 """Reads a Word file that this program made and somebody has edited.
 
-It keeps formatting and merged cells, and lists the kinds of content that a paper cannot hold. A
-block is a paragraph, a table or a picture. A span is some text with its font.
+It keeps formatting and merged cells, and lists the kinds of content that a paper cannot hold.
 """
 
 from collections.abc import Iterator
@@ -37,17 +36,13 @@ EMU = 36_000  # a millimetre
 
 
 def returned_in(docx: bytes) -> ReturnedBody:
-    """Read a Word file that we made and somebody has edited."""
     return read_with(docx, lambda package: _ReturnedFileReader(package).returned())
 
 
 class _ReturnedFileReader(Reader):
-    """A reader that also keeps formatting, and notes what it cannot keep."""
-
     ours = True
 
     def returned(self) -> ReturnedBody:
-        """Return the file's body, title and recipients, with the kinds of content that are lost."""
         self._lost: set[str] = set()
         self._listed: set[Element] = set()
         for parent in (self._body, *self._body.iter("tc")):
@@ -78,7 +73,6 @@ class _ReturnedFileReader(Reader):
         return any(self._style(paragraph) == STATE.name.lower() for paragraph in element.iter("p"))
 
     def _styled_texts(self) -> Iterator[tuple[str, str]]:
-        """Yield each paragraph's style and words."""
         for paragraph in find_nearest(self._body, "p"):
             runs = self._paragraphs.shown_runs(paragraph)
             words = "".join(node.text or "" for run in runs for node in run.iterfind("t"))
@@ -105,7 +99,6 @@ class _ReturnedFileReader(Reader):
         return RECIPIENT.name.lower() if paragraph in self._listed else super()._style(paragraph)
 
     def _lines_in(self, *looks: WordStyle) -> Iterator[str]:
-        """Yield the lines of the paragraphs in these styles, up to the annexes."""
         names = {look.name.lower() for look in looks}
         for element in self.elements_of_body():
             for paragraph in element.iter("p"):
@@ -116,7 +109,6 @@ class _ReturnedFileReader(Reader):
                     yield from (" ".join(line.split()) for line in lines if line.strip())
 
     def _picture(self, drawing: Element) -> Picture | None:
-        """Return a drawing as a picture with its width, or note it as lost."""
         if drawing.find(".//blip") is None:
             return None
         if not (content := compact(self._picture_file(drawing))):
@@ -127,7 +119,6 @@ class _ReturnedFileReader(Reader):
         return Picture(content, words, width if 0 < width < LINE else 0)
 
     def _to_block(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
-        """Decode a part as `Reader` does, but keep its formatting and merged cells."""
         parsed_block = super()._to_block(part)
         block: Block = parsed_block.block
         if isinstance(part, Grid):
@@ -157,7 +148,6 @@ class _ReturnedFileReader(Reader):
 
 
 def _runs(spans: list[Span]) -> Runs:
-    """Turn Word's spans into runs of bold, italic and underlined words."""
     return tuple(
         (
             clean_for_print(words.upper() if font.in_capitals else words),

@@ -1,8 +1,6 @@
 """An official paper as a Word file, with styles that an office can go on working in.
 
-A block is a paragraph, a table or a picture. A key is a paragraph's id, by which it is found again
-in an edited Word file. The mark is a label for every page, such as that of a draft. A rule is a
-short horizontal line.
+The mark is a label for every page, such as that of a draft.
 """
 
 import io
@@ -83,12 +81,10 @@ def as_docx(official: Official) -> bytes:
 
 
 def _parsed(markup: str) -> list[Any]:
-    """Parse a fragment of Word's XML into elements."""
     return list(parse_xml(f"<w:body {nsdecls('w')}>{markup}</w:body>"))
 
 
 def _set_styles(file: Document, official: Official) -> None:
-    """Replace the library's styles by ours, and put the mark on every page."""
     sheet = file.styles.element
     for old in list(sheet.style_lst):
         if not old.default and old.styleId not in {"TableGrid", "Header", "Footer"}:
@@ -104,7 +100,6 @@ def _set_styles(file: Document, official: Official) -> None:
 
 
 def _letterhead(official: Official) -> str:
-    """Return the table with the issuer and the motto, and the number and date below them."""
     language = official.language
     issuer = texts.issuer(official.council)
     # A template's placeholder becomes a whole name, which should break before "TỈNH".
@@ -131,7 +126,6 @@ def _letterhead(official: Official) -> str:
 
 
 def _title(look: styles.WordStyle, kind: str, title: str, reference: str = "") -> str:
-    """Return the paper's kind and title, with a rule below."""
     lines = line(look, kind) + line(styles.TITLE, title)
     lines += line(styles.ANNEX_TO, reference) if reference else ""
     return lines + xml.rule(LINE, texts.rule_length([title or kind, reference], LINE))
@@ -161,7 +155,6 @@ def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None
 
 
 def _salutation(content: str, names: list[str]) -> str:
-    """Set one addressee in the middle of a line, and several as a list below the colon."""
     if len(names) == 1:
         return xml.paragraph(styles.SALUTATION, content, '<w:spacing w:after="240"/>')
     label, item = (f'<w:ind w:left="{xml.twips(left)}"/><w:jc w:val="left"/>' for left in (25, 44))
@@ -195,7 +188,6 @@ def _table(table: Table, at_end: str) -> str:
 
 
 def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.WordStyle, settings: str) -> str:
-    """Return a cell's XML, merged across its columns and rows."""
     merged = f'<w:gridSpan w:val="{cell.width}"/>' * (cell.width > 1)
     merged += {0: "<w:vMerge/>", 1: ""}.get(cell.height, '<w:vMerge w:val="restart"/>')
     width = sum(widths[cell.column : cell.column + cell.width])
@@ -203,7 +195,6 @@ def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.WordStyle, set
 
 
 def _picture(file: Document, picture: Picture) -> str:
-    """Add a picture to the file, and return the run that shows it."""
     width, height = fit_size(picture.png, min(picture.width or LINE, LINE))
     inline = file.part.new_pic_inline(
         io.BytesIO(without_notes(picture.png).content), Mm(width), Mm(height)
@@ -214,7 +205,6 @@ def _picture(file: Document, picture: Picture) -> str:
 
 
 def _signatures(official: Official) -> str:
-    """Return the signers' table, with the recipients beside one signer or below several."""
     most = max((signer.capacity.count("\n") for signer in official.signers), default=0)
     hint = ""
     keep = ""
@@ -236,7 +226,6 @@ def _signatures(official: Official) -> str:
 
 
 def _styled_texts(file: Document) -> Iterator[tuple[str, str]]:
-    """Yield each paragraph's style and words."""
     names = {look.id: look.name.lower() for look in styles.ALL}
     for paragraph in file.element.body.iter(qn("w:p")):
         words = "".join(node.text or "" for node in paragraph.iter(qn("w:t")))
