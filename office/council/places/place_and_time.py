@@ -1,4 +1,4 @@
-"""Reads the place, day and hour of a meeting or a visit as people write them."""
+"""Reads the place and day of a meeting or a visit as people write them."""
 
 import re
 from collections.abc import Mapping
@@ -14,7 +14,6 @@ from office.council.places.rules import Commune
 from office.kit.forms import fields
 from office.kit.forms.fields import Field, Invalid
 from office.kit.forms.form import Form
-from office.kit.tabular.times import NOON, extract_times
 from office.kit.tabular.words import normalize_text
 
 DAYS_AWAY = {"hom nay": 0, "today": 0, "hom qua": -1, "yesterday": -1, "ngay mai": 1, "tomorrow": 1}
@@ -32,20 +31,6 @@ class DayField(fields.DateField):
     def parse(self, raw_value: str) -> date:
         away = DAYS_AWAY.get(normalize_text(raw_value))
         return super().parse(raw_value) if away is None else self.today + timedelta(days=away)
-
-
-class HourField(Field):
-    """A time of day, stored as `14:00`. It also accepts `14`, `14h` and `2 giờ chiều`."""
-
-    placeholder = "7h30"
-
-    def parse(self, raw_value: str) -> str:
-        when = extract_times(f"{raw_value}h" if raw_value.isdecimal() else raw_value)
-        if not when.hours:
-            raise Invalid(self, "places.hour_unreadable")
-        first = when.hours[0]
-        later = NOON if when.part in ("chiều", "tối") and first.hour < NOON else 0
-        return f"{first.hour + later:02}:{first.minute:02}"
 
 
 class PlaceForm(Form):

@@ -9,12 +9,11 @@ from datetime import date, datetime
 from typing import Any
 
 from hub.clock import localtime
-from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.decisions.opinions.rules import Inquiry
-from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+from office.kit.forms.hour_field import HourField
 
 MOST_OPTIONS = 30
 
@@ -37,16 +36,6 @@ class OptionsField(LongTextField):
         return "\n".join(value or ())
 
 
-class HourField(Field):
-    """A time of day, which is stored as `HH:MM`."""
-
-    def parse(self, raw_value: str) -> str:
-        try:
-            return to_iso_datetime("2000-01-01", raw_value)[-5:]
-        except UserError as error:
-            raise Invalid(self, error.reason, typed=raw_value[:40]) from None
-
-
 class InquiryForm(Form):
     question = TextField("opinions.question", required=True, width=6, longest=300)
     about = LongTextField("opinions.about")
@@ -54,7 +43,7 @@ class InquiryForm(Form):
     most = NumberField("opinions.most", default=1)
     proposed = NumberField("opinions.proposed")
     day = DateField("opinions.day", required=True)
-    hour = HourField("opinions.hour", default="17:00")
+    hour = HourField("opinions.hour", default="17:00", width=3)
 
     def validate_most(self, field: Field) -> None:
         """Refuse a limit below one or above the number of options."""

@@ -21,10 +21,10 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.forms.fields import normalize_email
+from office.kit.forms.hour_field import HourField
 from office.kit.same_person import same_name
 from office.kit.tabular.names import names_several
 from office.planning.invitations.rules import OUTSIDE_PREFIX, Holidays, Repeat, occurrence
-from office.planning.next_session.forms import HourField
 
 MAX_REPEATS = 26
 MAX_LINES = 100

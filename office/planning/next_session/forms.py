@@ -4,12 +4,9 @@ A field that the clerk left as proposed is proposed anew from the fields that th
 """
 
 from collections.abc import Iterable, Mapping
-from datetime import time
 
-from hub.errors import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import sort_key
-from office.kit.formats import to_iso_datetime
 from office.kit.forms import (
     ChoiceField,
     DateField,
@@ -22,6 +19,7 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.forms.fields import check_not_before
+from office.kit.forms.hour_field import HourField
 from office.planning.next_session.proposal import Proposal
 from office.planning.next_session.rules import (
     name_like,
@@ -33,16 +31,6 @@ from office.planning.next_session.rules import (
 from office.sessions.session.importing.by_hand import HOURS, KINDS, MOST_DAYS
 
 MAX_NUMBER = 999
-
-
-class HourField(Field):
-    """A time of day, typed in any usual way and stored as `HH:MM`."""
-
-    def parse(self, raw_value: str) -> str:
-        try:
-            return f"{time.fromisoformat(to_iso_datetime('1/1/2000', raw_value)[11:]):%H:%M}"
-        except UserError, ValueError:
-            raise Invalid(self, "office.hour_unreadable", typed=raw_value[:40]) from None
 
 
 class PersonField(SelectField):

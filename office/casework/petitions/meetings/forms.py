@@ -14,10 +14,11 @@ from hub.web.requests import PageRequest
 from office.casework.petitions.meetings import store
 from office.casework.petitions.meetings.rules import Stage
 from office.casework.petitions.tables import meetings
-from office.council.places.place_and_time import DayField, HourField, PlaceForm
+from office.council.places.place_and_time import DayField, PlaceForm
 from office.kit.doubles import is_alike, wording
 from office.kit.forms import fields
 from office.kit.forms.fields import Field, Invalid
+from office.kit.forms.hour_field import HourField
 from office.kit.tabular.words import normalize_text
 
 MOST_VOTERS = 100_000

@@ -14,10 +14,11 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from office.decisions.opinions.decisions.rules import TYPED_FIELDS, Decision
-from office.decisions.opinions.forms import HourField, deadline_of
+from office.decisions.opinions.forms import deadline_of
 from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, SelectField, TextField
+from office.kit.forms.hour_field import HourField
 from office.papers.paperwork.drafts import say
 
 # Article 23(1) of the province's model regulations, and 22(1) of the communes'.
@@ -33,7 +34,7 @@ class DecisionForm(Form):
     submission = TextField("decisions.submission", width=6, longest=300)
     wording = LongTextField("decisions.wording", longest=8000)
     day = DateField("opinions.day", required=True, deadline=True)
-    hour = HourField("opinions.hour", default="17:00")
+    hour = HourField("opinions.hour", default="17:00", width=3)
 
     def __init__(
         self,

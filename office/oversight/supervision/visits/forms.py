@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
 from hub.web.requests import PageRequest
-from office.council.places.place_and_time import DayField, HourField, PlaceForm
+from office.council.places.place_and_time import DayField, PlaceForm
 from office.kit.forms import (
     CheckboxesField,
     Field,
@@ -17,6 +17,7 @@ from office.kit.forms import (
     TextField,
     with_ticks,
 )
+from office.kit.forms.hour_field import HourField
 from office.oversight.supervision.permissions import delegation_of
 from office.oversight.supervision.visits.rules import State
 from office.oversight.supervision.visits.store import Visit
