@@ -293,6 +293,7 @@ def _strip_nul(values: Values) -> Values:
 
 
 def version_column(table: Table) -> ColumnElement[int]:
+    """Return `version` as a column, for a query that reads many rows of the table."""
     latest = select(func.coalesce(func.max(changed_rows.c.change), 0)).where(
         changed_rows.c.table_name == table.name, changed_rows.c.row_id == table.c.id.cast(Text)
     )

@@ -12,6 +12,7 @@ IDLE_SECONDS = 60.0
 
 
 def limit_memory(size: int) -> None:
+    """Limit this process's address space to `size` bytes, unless its limit is lower already."""
     hard_limit = resource.getrlimit(resource.RLIMIT_AS)[1]
     if hard_limit == resource.RLIM_INFINITY or hard_limit > size:
         with suppress(ValueError):  # not every system supports this limit

@@ -78,12 +78,14 @@ def confirm_dependents(
 
 
 def read_reason(request: PageRequest) -> str:
+    """Return the form's `reason`, which must not be empty."""
     if not (reason := read_remark(request, "reason")):
         raise UserError("outgoing.reason_needed")
     return reason
 
 
 def read_remark(request: PageRequest, field: str) -> str:
+    """Return an optional text field of the form, or refuse it if it is too long."""
     remark = tidy(request.form.get(field, ""))
     if len(remark) > MAX_REASON_LENGTH:
         raise UserError("parts.too_long", count=len(remark), limit=MAX_REASON_LENGTH)

@@ -33,4 +33,5 @@ def set_demo_hooks(load: Callable[[], DemoHooks]) -> None:
 
 
 def demo_hooks() -> DemoHooks:
+    """Return the demonstration's hooks, or ones that do nothing if none are registered."""
     return _load()

@@ -104,6 +104,7 @@ def check_overwrite(
 
 
 def choice_name(connection: Connection, table: Table, column: str, value: object) -> str | None:
+    """Return the name of the row that a column refers to, or None if it is no reference."""
     for key in table.c[column].foreign_keys:
         columns = key.column.table.c
         label = next((columns[name] for name in ("name", "title") if name in columns), key.column)

@@ -46,6 +46,7 @@ class LinkKeys(Struct, frozen=True):
         return key
 
     def drop(self, connection: Connection, key: str) -> None:
+        """Delete a key, so that it opens nothing any more."""
         connection.execute(self.table.delete().filter_by(digest=digest_of(key)))
 
     def url(self, settings: Settings, key: str) -> str:

@@ -117,6 +117,7 @@ def _group_entries(entries: dict[str, Entry]) -> list[tuple[Entry, dict[str, Ent
 def make_link(
     request: PageRequest, label: str, path: str, pages: dict[str, Entry], current: str | None
 ) -> Link:
+    """Return a menu link for a group of pages, highlighted if `current` is one of them."""
     return Link(
         label=text(request.user.language, label),
         path=path,
@@ -182,6 +183,7 @@ def _outside_navigation(
 
 
 def area_finder() -> Callable[[str], Area]:
+    """Return a function that gives the menu area of a link, or Today's if it is in none."""
     areas = {
         start.partition("?")[0].partition("/{")[0]: entry.area
         for entry in reversed(active_entries())

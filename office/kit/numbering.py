@@ -18,6 +18,7 @@ def take_number(connection: Connection, column: Column[int], /, **scope: int) ->
 
 
 def next_number(connection: Connection, column: Column[int], /, **scope: int) -> int:
+    """Return the number that `take_number` would give."""
     stored = select(func.max(column)).filter_by(**scope).scalar_subquery()
     given = select(given_numbers.c.last).filter_by(series=_series(column, scope)).scalar_subquery()
     highest, last = connection.execute(select(stored, given)).one()

@@ -45,6 +45,7 @@ class Paginator:
         }
 
     def url(self, number: int) -> str:
+        """Return the address of a page with the same filters, or "" if there is no such page."""
         if not 1 <= number <= self.pages:
             return ""
         return f"{self._path}?{urlencode({**self._query, 'page': number - 1 + self._first})}"

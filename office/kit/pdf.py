@@ -82,6 +82,7 @@ class A4PdfWriter(FPDF):
         )
 
     def write_in(self, family: str, size: float, *, bold: bool = False) -> None:
+        """Select a font, loading it on first use."""
         self._family = family
         style = "B" if bold else ""
         if family + style not in self.fonts:

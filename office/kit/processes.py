@@ -46,6 +46,7 @@ class ChildCrashed(Exception):
 
 
 def python_command(module: str, *args: object) -> list[str]:
+    """Return the command that runs a module, without the working directory on its import path."""
     return [sys.executable, "-P", "-m", module, *map(str, args)]
 
 

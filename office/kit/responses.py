@@ -53,6 +53,7 @@ def json_errors(handler: Handler) -> Handler:
 
 
 def json_error(request: PageRequest, error: UserError) -> Response:
+    """Return an error as JSON, with the status that `json_errors` describes."""
     status = 503 if isinstance(error, Retry) else error_status(error)
     return json_response({"refused": error_message(request.user.language, error)}, status)
 

@@ -101,6 +101,7 @@ def _rooms(request: PageRequest) -> dict[str, str]:
 
 
 def unlock(request: PageRequest) -> Response:
+    """Unlock a device, so that somebody can try to sign in on it again."""
     devices.unlock(
         request.site.auth, request.form.get("device", ""), request.acting_user, request.now
     )

@@ -26,6 +26,7 @@ STANDING = (Role.ADMINISTRATOR, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN)
 
 
 def new_account_context(request: PageRequest) -> dict[str, object]:
+    """Return what the macro `new_account` shows."""
     return {
         "standing": STANDING,
         "ticked": selected_roles(request),

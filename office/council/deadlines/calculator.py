@@ -68,9 +68,11 @@ class Deadlines:
         return day in self._days
 
     def due(self, code: str, start: date) -> Due:
+        """Return the deadline of the limit `code` when it starts on a day."""
         return self.by(rule_on(self.rules, code, start), start)
 
     def before(self, code: str, event: date) -> Due:
+        """Return the last day for giving the advance notice of an event that `code` requires."""
         rule = rule_on(self.rules, code, event)
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 

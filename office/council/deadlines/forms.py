@@ -26,6 +26,7 @@ _MODULES = {
 
 
 def limits_in_use() -> dict[str, str]:
+    """Return the limits, without those of modules that are off."""
     return {
         code: label
         for code, label in LIMITS.items()

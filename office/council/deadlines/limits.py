@@ -61,6 +61,7 @@ def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
 
 
 def add(request: PageRequest) -> Response:
+    """Show the form for a new rule, prefilled from the limit that `?code=` names, or save it."""
     code, today = request.query.get("code", ""), localtime(request.now).date()
     defaults: dict[str, object] = {"first_day": today}
     if code in limits_in_use():

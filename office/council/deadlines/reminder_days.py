@@ -36,6 +36,7 @@ def days_in(raw_value: str) -> list[int] | None:
 
 
 def steps_of(chosen: Mapping[Any, Any]) -> list[int]:
+    """Return the steps of the days typed as `before` and `after`, in their order."""
     before, after = (days_in(chosen[name]) or [] for name in ("before", "after"))
     return sorted({*(-day for day in before), *after})
 

@@ -81,6 +81,7 @@ def _working_from(day: date, works: Works) -> date:
 
 
 def stretch(first: date, last: date) -> list[date]:
+    """Return the days from `first` to `last`, both included."""
     return [first + at * DAY for at in range((last - first).days + 1)]
 
 

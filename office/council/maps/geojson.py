@@ -120,6 +120,7 @@ def _has_area(ring: list[Position]) -> bool:
 
 
 def _require_islands_named(rings: Rings, name: str) -> None:
+    """Refuse an outline that reaches an archipelago without bearing its name."""
     for reached in {archipelago_at(*entry) for ring in rings for entry in ring}:
         if reached and not reached.is_named([name]):
             raise UserError("maps.islands_unnamed", islands=reached.name)

@@ -89,6 +89,7 @@ def _require_usable(header: dict[str, Any], size: int) -> None:
 
 
 def _require_islands_named(reader: Reader, box: Box) -> None:
+    """Refuse a map whose bounds reach an archipelago that it does not name."""
     for archipelago in ARCHIPELAGOS:
         if box.meets(archipelago.box) and not archipelago.is_named(_texts(reader, archipelago.box)):
             raise UserError("maps.islands_unnamed", islands=archipelago.name)

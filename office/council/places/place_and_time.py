@@ -78,6 +78,7 @@ class PlaceForm(Form):
         )
 
     def place_columns(self) -> dict[str, Any]:
+        """Return the columns `commune` and `place` for the validated place."""
         if self.commune:
             return {"commune": self.commune.id, "place": self.commune.title}
         return {"commune": None, "place": self.fields["place"].data}

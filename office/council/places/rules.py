@@ -22,6 +22,7 @@ def toned(name: str) -> str:
 
 
 def split_kind(raw_value: str) -> tuple[str, str]:
+    """Return the kind that a name begins with, if any, and the rest."""
     for kind, word in KINDS.items():
         start, rest = raw_value[: len(word)], raw_value[len(word) :]
         if normalize_text(start) == normalize_text(word) and rest.startswith(" "):

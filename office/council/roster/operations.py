@@ -50,6 +50,7 @@ def delete_empty_terms(tx: Change) -> list[Term]:
 
 
 def move_term(tx: Change, term: Term, first_day: date) -> None:
+    """Move a term's first day, with all that begins on it or ends the day before."""
     previous = queries.term_on(tx.connection, term.first_day - ONE_DAY)
     ending = dated_rows(tx, previous) if previous else []
     _move_boundary(tx, dated_rows(tx, term), "first_day", term.first_day, first_day)
@@ -180,6 +181,7 @@ def save_suspension(tx: Change, mandate: Mandate, new: queries.Suspension) -> No
 
 
 def end_post(tx: Change, held: HeldPost, day: date) -> None:
+    """End a post on the eve of `day`, or delete it if it would have no day left."""
     if day <= held.first_day:
         appointments.remove(tx, appointments.POST, held.id)
     elif day <= (held.last_day or date.max):

@@ -22,6 +22,7 @@ class Parting(NamedTuple):
 
 
 def list_partings(connection: Connection, *people: str) -> list[Parting]:
+    """Return the partings of some people, or else of everybody, the oldest first."""
     query = select(partings).order_by(partings.c.id)
     if people:
         query = query.where(partings.c.earlier.in_(people) | partings.c.later.in_(people))

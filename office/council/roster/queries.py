@@ -54,10 +54,12 @@ class Suspension(NamedTuple):
 
     @property
     def back_day(self) -> date | None:
+        """The day of reinstatement, if there is one."""
         return self.last_day + timedelta(days=1) if self.last_day and self.end_paper else None
 
 
 def list_terms(connection: Connection) -> list[Term]:
+    """Return all terms, the latest first."""
     rows = connection.execute(select(terms).order_by(terms.c.first_day.desc()))
     return [Term(*row) for row in rows]
 
@@ -73,6 +75,7 @@ def nearest_term(connection: Connection, day: date) -> Term | None:
 
 
 def list_mandates(connection: Connection, *conditions: ColumnElement[bool]) -> list[Mandate]:
+    """Return the mandates that meet the conditions, the earliest first."""
     query = select(mandates).where(*conditions).order_by(mandates.c.first_day)
     return fetch_all(connection, Mandate, query)
 
@@ -192,12 +195,14 @@ def last_known(connection: Connection) -> dict[str, tuple[Term, Delegate]]:
 
 
 def acting_delegates(connection: Connection, day: date) -> dict[str, Delegate]:
+    """Return `delegates_on` without those who are suspended."""
     suspended = set(connection.scalars(suspended_on(day)))
     delegates = delegates_on(connection, day).items()
     return {person: delegate for person, delegate in delegates if person not in suspended}
 
 
 def suspensions_during(connection: Connection, mandate: Mandate) -> list[Suspension]:
+    """Return the suspensions of a mandate, the earliest first."""
     query = select(*suspension.c[Suspension._fields]).where(
         suspension.c.person == mandate.person,
         suspension.c.first_day.between(mandate.first_day, mandate.last_day or date.max),
@@ -215,6 +220,7 @@ def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date
 
 
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:
+    """Return everybody's posts in the council's bodies by person, even without a mandate."""
     positions = defaultdict(set)
     query = _BODY_POSTS.where(covers(post, day), covers(unit, day))
     for held in fetch_all(connection, PostInUnit, query):
@@ -281,6 +287,7 @@ def members_on(
 
 
 def seniority(held: HeldPost) -> tuple[bool, bool, int]:
+    """Return the sort key that puts a body's head first, then deputy heads, then members."""
     is_head = held.rank == "head"
     is_deputy_head = is_head and "pho" in normalize_text(held.title).split()[:2]
     return not is_head, is_deputy_head, held.id

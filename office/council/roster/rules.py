@@ -145,6 +145,7 @@ def compare(before: Iterable[Delegate], after: Iterable[Delegate]) -> Difference
 
 
 def with_positions(delegate: Delegate, positions: Iterable[Position]) -> Delegate:
+    """Return a delegate with exactly these posts, sorted and without repeats."""
     return replace(delegate, positions=tuple(sorted(set(positions))))
 
 
@@ -184,6 +185,7 @@ def standing_name(bodies: Mapping[str, str]) -> str:
 
 
 def parse_group(name: str) -> tuple[int | None, str]:
+    """Return a group's number, if its name has one, and the rest of the name."""
     words = normalize_text(name)
     match = _GROUP_NUMBER.match(words)
     # `Vị Thanh` is a place, not group VI.

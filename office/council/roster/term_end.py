@@ -70,6 +70,7 @@ class DepartingDelegate(NamedTuple):
 
 
 def term_change(connection: Connection, today: date) -> TermChange | None:
+    """Return the newest term with its old and new delegates, or None if there is no term."""
     term = next(iter(queries.list_terms(connection)), None)
     if term is None:
         return None

@@ -170,6 +170,7 @@ def edit_term(request: PageRequest) -> Response:
 
 
 def _refuse_duplicate(connection: Connection, label: str, stored: Term | None) -> None:
+    """Raise UserError if a term other than `stored` has this number."""
     for other in queries.list_terms(connection):
         is_comparable = any(map(all, zip(parse_term(label), parse_term(other.label), strict=True)))
         is_other = other.id != (stored and stored.id)

@@ -82,6 +82,7 @@ def format_days(first: date, last: date | None) -> str:
 
 
 def _require_mandate(connection: Connection, id: int, day: date) -> None:
+    """Refuse a post in one of the council's bodies whose holder is no delegate on a day."""
     query = select(post.c.id).filter_by(id=id).where(has_needed_mandate(post.c.person, day))
     if connection.scalar(query) is None:
         raise UserError("units.needs_mandate", day=f"{day:%d/%m/%Y}")

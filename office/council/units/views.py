@@ -32,6 +32,7 @@ class _ListedDeputy(DeputyAppointment, frozen=True):
 
 
 def detail(request: PageRequest) -> Response:
+    """Show who holds which post, heads first, and whether it gives rights today."""
     today = localtime(request.now).date()
     holds = post_in_force(today).label("holds")
     posts = select(post, holds).join(unit).order_by(holds.desc(), post.c.rank, post.c.id)

@@ -22,6 +22,7 @@ class ActionSummary(NamedTuple):
 
 
 def undoable_changes(connection: Connection, key: str, person: str) -> list[int]:
+    """Return the ids of the changes made by a person's action and not undone, newest first."""
     undone = select(changes.c.undoes).where(changes.c.undoes.is_not(None)).correlate(None)
     logged = select(changes.c.id).join(action_batches, action_batches.c.change == changes.c.id)
     query = logged.where(

@@ -31,6 +31,8 @@ for _name in ("httpx2", "httpcore2"):  # they log URLs and headers, which may ho
 
 
 class Reply(msgspec.Struct, frozen=True):
+    """A complete response of any status but a redirect."""
+
     status: int
     headers: httpx2.Headers
     content: bytes  # empty if it was written to `into`
@@ -61,8 +63,10 @@ class Reply(msgspec.Struct, frozen=True):
         raise self.error("connections.refused", answer)
 
     @overload
+        """Decode the body whatever the status. `check().json()` also requires a 2xx."""
     def json(self) -> dict[str, Any]: ...
     @overload
+        """Decode the body whatever the status. `check().json()` also requires a 2xx."""
     def json[Shape](self, shape: type[Shape]) -> Shape: ...
     def json(self, shape: Any = dict) -> Any:
         """Decode the body whatever the status. `check().json()` also requires a 2xx."""
@@ -162,6 +166,7 @@ def join_url(base: str, path: str) -> str:
 
 
 def _client(host: str, timeout: float) -> httpx2.Client:
+    """Return a client that uses the environment's proxies, or raise if it cannot use one."""
     context, uses_proxies = _tls_context(), host not in LOOPBACK
     try:
         if uses_proxies:

@@ -79,6 +79,7 @@ def current_profile() -> Profile:
 
 
 def module_on(name: str) -> bool:
+    """Return whether a module of `office.slices.MODULES` is switched on."""
     return name not in _current.get().modules_off
 
 

@@ -17,6 +17,7 @@ def for_delegation() -> bool:
 
 
 def current_workspace() -> str:
+    """Return the current workspace: the council's, unless `call_in_workspace` has set the other."""
     return DELEGATION_WORK if for_delegation() else COUNCIL_WORK
 
 

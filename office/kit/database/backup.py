@@ -201,6 +201,7 @@ def copy_office(
 
 
 def write_sidecar(backup: Path, suffix: str, content: str) -> None:
+    """Write a small text file beside a backup, unless there is nothing to write."""
     if content:
         with write_errors(backup.parent):
             backups.sibling_path(backup, suffix).write_text(content, encoding="ascii")

@@ -50,6 +50,7 @@ def fetch_all[RecordT: Record](
 def fetch_first[RecordT: Record](
     connection: Connection, kind: type[RecordT], query: Executable
 ) -> RecordT | None:
+    """Run a query and return its first row as a record, or None if it has no row."""
     row = connection.execute(query).first()
     return None if row is None else kind.from_row(row)
 
@@ -57,6 +58,7 @@ def fetch_first[RecordT: Record](
 def fetch_one[RecordT: Record](
     connection: Connection, kind: type[RecordT], query: Executable
 ) -> RecordT:
+    """Run a query that must have exactly one row, and return that as a record."""
     return kind.from_row(connection.execute(query).one())
 
 

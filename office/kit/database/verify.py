@@ -33,6 +33,7 @@ class VerifiedOffice(NamedTuple):
     damaged: frozenset[str] = frozenset()  # files that the office already knows to be lost
 
     def describe(self, digest: str) -> str:
+        """Return a file's digest, with its name if it has one."""
         return f"{digest} ({self.names[digest]})" if digest in self.names else digest
 
 

@@ -161,6 +161,7 @@ def pending_uploads(
 
 
 def attach(tx: Change, table: str, id: object, digest: str, name: str) -> None:
+    """Attach a stored file to a row, unless it is already attached under this name."""
     query = select(attachments.c.file, attachments.c.name).filter_by(removed_at=None)
     existing = tx.connection.execute(query.where(_attached_to(table, id))).all()
     if (digest, name) in map(tuple, existing):

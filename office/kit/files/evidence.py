@@ -69,6 +69,7 @@ class Evidence(Struct, frozen=True):
         return stored, UserError("files.unfit_file", name=names) if names else None
 
     def amend(self, tx: Change, id: int, added: StoredFiles, removed: str) -> None:
+        """Detach the file whose digest is `removed`, and attach the `added` files."""
         for attachment in self.of(tx.connection, [id]):
             if attachment.file == removed:
                 tx.update(attachments, attachment.id, removed_at=tx.now)
@@ -76,6 +77,7 @@ class Evidence(Struct, frozen=True):
             attach(tx, self.table.name, id, digest, name)
 
     def send(self, request: PageRequest, ids: Iterable[int]) -> Response:
+        """Respond with the URL's `{file}` if it belongs to one of these rows."""
         rows = self.of(request.db, ids)
         return send_attachment(request, rows)
 
@@ -85,6 +87,7 @@ class Evidence(Struct, frozen=True):
 
 
 def send_attachment(request: PageRequest, rows: Iterable[AttachedFile]) -> Response:
+    """Respond with the URL's `{file}` if it is one of these attachments."""
     for attachment in rows:
         if attachment.id == parse_id(request.path["file"]):
             return send_file(

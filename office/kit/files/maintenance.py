@@ -41,6 +41,7 @@ def is_used(besides: str = "") -> ColumnElement[bool]:
 
 
 def is_needed() -> ColumnElement[bool]:
+    """Return the condition that the file's content must be in the store."""
     return is_used(besides=NOT_BACKED_UP) & files.c.erased.is_(None)
 
 

@@ -27,6 +27,8 @@ from office.kit.jobs.args import UploadArgs
 
 
 class ReceivedFile(Struct, frozen=True):
+    """A completed upload, with the `args` given to `start_upload`."""
+
     digest: str
     name: str
     type: str

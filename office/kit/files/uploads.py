@@ -139,6 +139,7 @@ def _insert(connection: Connection, request: PageRequest, values: dict[str, Any]
 
 
 def _require_space(settings: Settings, size: int) -> None:
+    """Refuse `size` more bytes if they exceed the quota or would fill the disk."""
     require_quota(settings, size)
     if not settings.s3_bucket:
         with store_errors():

@@ -24,6 +24,8 @@ _OWN_CONFLICT_CHECK = re.compile("seen|version|was:.*")
 
 
 class FormMetadata(msgspec.Struct, frozen=True):
+    """What `safe-forms.ts` adds to a form."""
+
     id: str
     opened: Annotated[int, msgspec.Meta(ge=0, le=2**62)]
     typed: list[str]  # the names of the fields that the user has changed

@@ -30,6 +30,7 @@ def save_form[FormT: Form](
 
 
 def render_form(request: PageRequest, /, form: Form, template: str, **values: object) -> Response:
+    """Render a form, with its errors if it was submitted."""
     if request.form:
         form.accepted()
     has_errors = form.errors or values.get("double") or values.get("refusal")

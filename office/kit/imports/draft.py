@@ -60,6 +60,7 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def left_out(self) -> list[tuple[str, int]]:
+        """The key of each reason to leave rows out, with their number, most rows first."""
         counts = Counter(row.why for row in self.review.rows if row.why)
         for table in self.review.tables:
             if table.why and table.count:
@@ -88,6 +89,7 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
         ]
 
     def without(self, stored: frozenset[str]) -> ImportDraft:
+        """Return the draft without the rows that have been stored."""
         review = replace(
             self.review,
             rows=tuple(row for row in self.review.rows if row.id not in stored),

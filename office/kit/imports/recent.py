@@ -18,12 +18,14 @@ class RecentImport(NamedTuple):
 
 
 def remember_import(connection: Connection, request: PageRequest, kind: str, name: str) -> None:
+    """Note on this submission's first batch which file it imports."""
     first = action_batches.update().filter_by(act=submission_key(request), number=0)
     note = {"imported": kind, "by": request.session.person, "name": name}
     connection.execute(first.values(result=note))
 
 
 def recent_imports(request: PageRequest, kind: str) -> list[RecentImport]:
+    """Return the user's latest imports of a kind that are not undone, newest first."""
     person, note = request.session.person, action_batches.c.result
     query = (
         select(action_batches.c.act, action_batches.c.at, note["name"].as_string())

@@ -18,6 +18,7 @@ _NO_LONGER = re.compile(r"kh[ôo]ng (còn|con|tái|tai) \w+", re.IGNORECASE)
 
 
 def read_remarks(block: Block) -> None:
+    """Set each row's `remark` from the table's columns of notes, if it has any."""
     columns = [column for column in block.headings if search_words(_HEADING, block.heading(column))]
     if not columns:
         return

@@ -28,6 +28,8 @@ _RECENT = (
 
 
 class JobSummary(Struct, frozen=True, kw_only=True):
+    """Context for the macro `job` of `jobs/parts.html`."""
+
     id: int
     title: str
     state: str  # a `State`, or "scheduled" for a periodic job that has never run

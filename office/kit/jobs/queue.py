@@ -191,6 +191,7 @@ def cancel(connection: Connection, kind: JobKind, job: StoredJob) -> None:
 def call_stopped(
     connection: Connection, kind: JobKind, job: StoredJob, reason: Outcome | None
 ) -> None:
+    """Call the `stopped` callback of a cancelled or failed job's kind, if it has one."""
     if kind.stopped is None:
         return
     try:

@@ -61,6 +61,7 @@ def next_wake(office: Engine, settings: Settings, now: int) -> int:
 
 
 def next_needed(office: Engine, settings: Settings, kinds: Kinds, now: int) -> int | None:
+    """Return the earliest time that any kind's `next_run` asks for."""
     profile, current = load_profile(office), current_settings(office, settings)
     used = {name: kind for name, kind in kinds.items() if kind.module not in profile.modules_off}
     with office.connect() as connection:

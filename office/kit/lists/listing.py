@@ -111,6 +111,7 @@ class Selection:
         return "&".join(_encode_pair(name, value) for name, value in pairs.items() if value)
 
     def without(self, name: str) -> str:
+        """Return the query string without one filter."""
         return self.query(
             filters={key: values for key, values in self.filters.items() if key != name}
         )
@@ -164,6 +165,7 @@ class Listing:
         return isinstance(self.table.c[name].type, Date)
 
     def describe(self, column: ListColumn, selection: Selection, language: str) -> str:
+        """Describe an active filter: `Cơ quan: Sở Y tế, Sở Nội vụ`."""
         values = (column.show(value, language) or "…" for value in selection.filters[column.name])
         summary = (" – " if self.is_dated(column.name) else ", ").join(values)
         return f"{text(language, column.label)}: {summary}"

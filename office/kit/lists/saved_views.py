@@ -32,6 +32,7 @@ def may_share_views(request: PageRequest) -> bool:
 def get_saved_views(
     connection: Connection, request: PageRequest, listing: Listing
 ) -> list[SavedView]:
+    """Return the user's own views of a list, and the shared ones if they may see those."""
     query = _views_of(request.session.person, listing.path, may_share_views(request))
     return fetch_all(connection, SavedView, query)
 

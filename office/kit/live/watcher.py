@@ -108,6 +108,7 @@ class Watcher:
         self._pending.pop(listener, None)
 
     def start(self) -> None:
+        """Start polling, unless that is already running."""
         if self._task is None or self._task.done():
             self._last_id, self._states = None, {}
             self._task = asyncio.create_task(self._watch(), name="office changes")

@@ -56,16 +56,19 @@ def _unread_keys(person: str) -> Select[str]:
 
 
 def list_notices(connection: Connection, person: str) -> list[Notice]:
+    """Return a person's notices, the newest first."""
     query = select(notice).where(notice.c.person == person).order_by(notice.c.id.desc())
     notices = fetch_all(connection, Notice, query)
     return [entry for entry in notices if not entry.key.startswith(topics_off())]
 
 
 def find_notice(connection: Connection, person: str, id: int) -> Notice | None:
+    """Return a notice by its id, or None if this person has no such notice."""
     return fetch_first(connection, Notice, select(notice).filter_by(id=id, person=person))
 
 
 def mark_read(connection: Connection, person: str, first: int, last: int, now: int) -> None:
+    """Mark a person's notices with ids from `first` to `last` as read."""
     chosen = update(notice).where(notice.c.person == person, notice.c.id.between(first, last))
     connection.execute(chosen.where(notice.c.read_at.is_(None)).values(read_at=now))
 

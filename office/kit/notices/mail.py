@@ -69,10 +69,12 @@ class Digest(NamedTuple):
 
 
 def get_mailbox(connection: Connection, person: str) -> Mailbox | None:
+    """Return a person's mail settings, or None if they have saved none."""
     return fetch_first(connection, Mailbox, select(mailbox).where(mailbox.c.person == person))
 
 
 def receiving_mailbox(connection: Connection, person: str) -> Mailbox | None:
+    """Return a person's mail settings if they have an address and their account is open."""
     query = select(mailbox).filter_by(person=person).where(RECEIVES_MAIL)
     return fetch_first(connection, Mailbox, query)
 

@@ -91,6 +91,7 @@ class Outbox(Struct, frozen=True):
         return JobKind(self.job_name, self.send_waiting, quiet=True)
 
     def retry_job(self, name: str, minutes: int = 15) -> JobKind:
+        """Return the periodic job that sends what the first attempt has left."""
         every = timedelta(minutes=minutes)
         return JobKind(name, self.send_waiting, every=every, next_run=self.next_run)
 

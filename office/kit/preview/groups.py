@@ -22,6 +22,7 @@ class ReviewItem(Struct):
 
     @property
     def fields(self) -> list[str]:
+        """The affected fields, without duplicates."""
         names = [item.field for item in self.problems] + [item.field for item in self.questions]
         return list(dict.fromkeys(filter(None, names)))
 

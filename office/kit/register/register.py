@@ -122,6 +122,7 @@ class Register:
         values: Mapping[str, Any],
         row: RowMapping | None,
     ) -> RowMapping | None:
+        """Return a visible row that these values would duplicate, if any."""
         identity = self.table.c.identity.info["derive"](values)
         if row and row["identity"] == identity:
             return None

@@ -83,6 +83,7 @@ def people_in_units(
 
 
 def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
+    """Return a person's posts for the access check of pages, or none if the database fails."""
     try:
         with office.connect() as connection:
             return actor(connection, person, now).posts

@@ -150,6 +150,7 @@ def _spans(query: Query, text: str) -> list[tuple[int, int]]:
 
 
 def folded_words(text: str) -> list[str]:
+    """Return a text's words in lower case and without diacritics."""
     return [*map(_fold_word, _WORD.findall(text))]
 
 

@@ -61,6 +61,7 @@ class Block:
         return " ".join(self.headings[column])
 
     def sample(self, column: int) -> list[str]:
+        """Return a column's non-empty texts in the first rows of the body."""
         rows = (row for row in self.body[:SAMPLE] if not self.sheet.rows[row].prose)
         return [text for row in rows if (text := self.sheet.texts(row).get(column))]
 

@@ -12,6 +12,7 @@ class Moment(Struct, frozen=True, array_like=True):
     hour: time | None = None
 
     def native(self) -> date | time | None:
+        """Return the value as a `datetime`, `date` or `time`."""
         if self.day and self.hour:
             return datetime.combine(self.day, self.hour)
         return self.day or self.hour

@@ -6,6 +6,7 @@ from office.kit.tabular.review import Question
 
 
 def format_location(problem: Problem | Question, language: str) -> str:
+    """Return a problem's location, or "" if it concerns the whole file."""
     where = {"sheet": problem.sheet, "row": problem.row, "column": problem.column}
     if problem.row and problem.column and problem.cell:
         return text(language, "office.import.at_cell", cell=problem.cell, **where)

@@ -14,6 +14,7 @@ _FAMILY_PART, _MIDDLE_PART, _OTHER = range(3)
 
 
 def part_of_name(block: Block, column: int) -> int:
+    """Return a sort key that puts the family name first, and the middle name next."""
     heading = unbracketed("".join(block.headings[column][-1:]))
     return next((at for at, words in enumerate(_PARTS) if search_words(words, heading)), _OTHER)
 

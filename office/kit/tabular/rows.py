@@ -170,6 +170,7 @@ class Row:
         )
 
     def report_formulas(self) -> None:
+        """Report each cell that holds a formula, as an error if no result was saved."""
         for field, cell in self.fields.items():
             if field != "order" and cell.formula:
                 empty = cell.value is None
@@ -216,6 +217,7 @@ class Row:
         return self.value(field) not in (None, "")
 
     def value(self, field: str) -> object:
+        """Return a field's value, tidied if it is a text, or None."""
         cell = self.fields.get(field)
         value = cell.value if cell else None
         return cells.tidy(value) if isinstance(value, str) else value

@@ -23,6 +23,7 @@ class Sheet:
                 self._areas.setdefault(row, []).append(area)
 
     def value(self, row: int, column: int) -> object:
+        """Return a cell's value, with dates and times as Python's own types, or None if empty."""
         values = self.rows[row].values if row in self.rows else ()
         value = values[column] if column < len(values) else None
         return value.native() if isinstance(value, Moment) else value

@@ -81,10 +81,12 @@ def _compiled(pattern: str, bare: bool) -> re.Pattern[str]:
 
 
 def first_matching_key(patterns: dict[str, str], text: str) -> str | None:
+    """Return the key of the first pattern that matches."""
     return next((key for key, pattern in patterns.items() if search_words(pattern, text)), None)
 
 
 def unbracketed(text: str) -> str:
+    """Return a text without its parts in round brackets."""
     return re.sub(r"\([^()]*\)", " ", text).strip()
 
 

@@ -117,6 +117,7 @@ def check_template(settings: Settings, token: str) -> None:
 def _call(
     settings: Settings, token: str, method: str, path: str, *secrets: str, **options: Any
 ) -> Any:
+    """Call the API and return the answer's `data`, or raise `ServiceError`."""
     reply = http.request(
         method,
         http.join_url(settings.zalo_api_url, path),

@@ -114,6 +114,7 @@ def _unseal(settings: Settings, purpose: str, sealed: bytes) -> str:
 
 
 def summarize(connection: Connection, settings: Settings, recipient: str) -> ConsentSummary | None:
+    """Return what a recipient is shown of their consent, or None if they have given none."""
     consent = get_consent(connection, recipient)
     if consent is None:
         return None

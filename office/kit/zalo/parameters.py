@@ -15,6 +15,7 @@ NAMES = ("link", "code", "customer_name", "council", "notice_kind", "date")
 
 
 def lengths_in(template: Mapping[str, Any]) -> dict[str, int] | None:
+    """Return the maximum length of each parameter of a template, or None if it lists none."""
     if not isinstance(listed := template.get("listParams"), list):
         return None
     return {

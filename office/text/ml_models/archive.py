@@ -42,6 +42,7 @@ def pack(folder: Path) -> Iterator[bytes]:
 
 
 def _add(archive: ZipFile, info: ZipInfo, file: Path) -> Iterator[int]:
+    """Write a file into the archive, yielding after each chunk so that it can be sent."""
     with file.open("rb") as source, archive.open(info, "w") as target:
         while chunk := source.read(CHUNK_SIZE):
             yield target.write(chunk)

@@ -38,4 +38,5 @@ def all_choices() -> list[Choice]:
 
 
 def choices_for(purpose: str) -> dict[str, Choice]:
+    """Return a purpose's models by name, the default first."""
     return {choice.name: choice for choice in all_choices() if choice.purpose == purpose}

@@ -113,6 +113,7 @@ def _open(
 
 
 def _check_status(response: httpx2.Response) -> None:
+    """Raise if the response is an error, or a web page instead of a file."""
     status = response.status_code
     if status >= 500 or status in (408, 429):
         raise Retry("connections.unavailable", status=status, answer="")

@@ -56,6 +56,7 @@ def model_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def installed_folder(settings: Settings, purpose: str) -> Path | None:
+    """Return the folder that `current` names, or None if no model is installed."""
     parent = settings.models_dir / purpose
     try:
         name = (parent / CURRENT).read_text(encoding="utf-8").strip()
@@ -65,6 +66,7 @@ def installed_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def read_manifest(folder: Path) -> Manifest | None:
+    """Return a model's manifest, or None if it is missing or damaged."""
     try:
         return json.decode((folder / MANIFEST).read_bytes(), type=Manifest)
     except OSError, DecodeError, UnicodeError:

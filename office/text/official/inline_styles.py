@@ -31,6 +31,7 @@ class PlacedCell(NamedTuple):
 
 
 def display_block(block: Block) -> Block:
+    """Return the block that is drawn: a paragraph's inset if it has one, or else itself."""
     return block.inset if isinstance(block, Paragraph) and block.inset else block
 
 

@@ -74,6 +74,7 @@ def lower_first(title: str) -> str:
 
 
 def dateline(official: Official) -> tuple[str, str]:
+    """Return the place with its comma, and the day if the paper has one."""
     place = official.place or place_of(official.council)
     day = official.day and dated(date.fromisoformat(official.day), official.language)
     return place and f"{place},", day
@@ -166,6 +167,7 @@ def _width(column: tuple[str, ...]) -> float:
 
 
 def pad_row(row: tuple[str, ...], count: int) -> tuple[str, ...]:
+    """Fill a row up to `count` cells with empty ones."""
     return row + ("",) * (count - len(row))
 
 

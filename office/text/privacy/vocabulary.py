@@ -58,6 +58,7 @@ class Clause:
         return self.word(at).istitle()
 
     def has(self, name: str, at: int, length: int = 1) -> bool:
+        """Return whether the words from `at` are a phrase of the named word list."""
         inside = 0 <= at <= len(self.words) - length
         return inside and self._spellings[at : at + length] in phrases(name)
 
@@ -69,6 +70,7 @@ class Clause:
         return any(self.has(name, at - size, size) for size in range(1, LONGEST_PHRASE + 1))
 
     def span(self, at: int, length: int) -> tuple[int, int]:
+        """Return the start and end in the text of `length` words from `at`."""
         return self._matches[at].start(), self._matches[at + length - 1].end()
 
 

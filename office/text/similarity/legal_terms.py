@@ -36,6 +36,7 @@ _FOLDED = {
 
 
 def legal_terms_of(text: str) -> list[str]:
+    """Return the legal terms for a text's everyday words, typed with diacritics or without."""
     patterns = _FOLDED if lacks_diacritics(text) else _WRITTEN
     lower = text.lower()
     return [term for words, terms in patterns.items() if words.search(lower) for term in terms]

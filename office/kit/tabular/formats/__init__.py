@@ -88,6 +88,7 @@ def _read(data: bytes, book: Book) -> None:
 
 
 def _read_package(package: Package, book: Book) -> None:
+    """Read a ZIP file as XLSX, DOCX or ODS, or raise `Unreadable`."""
     book.has_pictures = package.has_pictures()
     main = package.main_part()
     if main.startswith("xl/") and main.endswith(".xml"):

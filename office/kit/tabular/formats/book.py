@@ -56,6 +56,7 @@ def text_cell(spans: Iterable[Span]) -> Cell:
 
 
 def join_spans(lines: Iterable[list[Span]], between: str) -> list[Span]:
+    """Join the non-empty lines into one list of spans, with `between` as the separator."""
     return [span for line in lines if line for span in ((between, PLAIN), *line)][1:]
 
 
@@ -106,6 +107,7 @@ class Sheet:
     prose: set[int] = field(default_factory=set)
 
     def put(self, row: int, column: int, cell: Cell) -> None:
+        """Store one cell, unless it is empty."""
         if cell.is_filled():
             self.fill(range(row, row + 1), range(column, column + 1), cell)
 
@@ -118,6 +120,7 @@ class Sheet:
             self.rows.setdefault(row, {}).update(dict.fromkeys(columns, cell))
 
     def merge(self, row: int, column: int, height: int, width: int) -> None:
+        """Record a merged area, unless it is a single cell."""
         if height > 1 or width > 1:
             self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 

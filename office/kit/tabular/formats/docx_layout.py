@@ -23,6 +23,7 @@ Block = list[Span] | Table
 
 
 def lay_out(blocks: Iterable[Block], sheet: Sheet, number: int = 1) -> int:
+    """Put blocks on a sheet from a row on, and return the first row that is still free."""
     for block in blocks:
         if isinstance(block, Table):
             number = _lay_out_table(block, sheet, number)

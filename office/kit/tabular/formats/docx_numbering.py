@@ -109,6 +109,7 @@ def _series(level: Element) -> str:
 
 
 def format_number(number: int, first: str) -> str:
+    """Return a number in the series that begins with `first`."""
     if not first.isalpha() or not 0 < number <= _LAST_IN_LETTERS:
         return str(number).zfill(len(first)) if first else ""
     if first in {"a", "A"}:

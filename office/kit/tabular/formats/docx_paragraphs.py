@@ -110,6 +110,7 @@ class Paragraphs:
         )
 
     def styles_of(self, paragraph: Element) -> list[Element]:
+        """Return a paragraph's style chain, base style first."""
         return self._inherited(setting(paragraph, "pPr/pStyle", self._normal))
 
     def _inherited(self, name: str) -> list[Element]:

@@ -51,6 +51,7 @@ def _refuse(*_: object) -> None:
 
 
 def child(element: Element, path: str) -> Element:
+    """Return the first element at a path, or an empty one."""
     match = element.find(path)
     return Element("") if match is None else match
 

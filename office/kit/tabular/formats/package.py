@@ -86,6 +86,7 @@ class Package:
         return links
 
     def linked(self, name: str, kind: str) -> Element:
+        """Return the XML of a part's styles, numbering or the like; empty if it has none."""
         for link in self.links(name).values():
             if link.kind == kind and link.part in self:
                 return self.tree(link.part)

@@ -60,6 +60,7 @@ def body(typesetter: Typesetter, blocks: Iterable[Block], layout: Layout = STAND
 
 
 def tick_box(left: float, side: float, *, ticked: bool = False) -> Strip:
+    """Return a strip with a square box, which has a cross if it is ticked."""
     rules = [Box(left, y, side, 0) for y in (0, side)]
     rules += [Box(x, 0, 0, side) for x in (left, left + side)]
     if ticked:

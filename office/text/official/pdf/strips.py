@@ -82,6 +82,7 @@ def keep_together(strips: list[Strip]) -> list[Strip]:
 
 
 def add_gap(strips: list[Strip], gap: float) -> list[Strip]:
+    """Leave a gap above the first strip."""
     if strips:
         strips[0].gap = gap
     return strips

@@ -19,6 +19,7 @@ _TEXT = '<w:t xml:space="preserve">'
 
 
 def twips(millimetres: float) -> int:
+    """Convert millimetres to Word's unit, a twentieth of a point."""
     return round(millimetres * 1440 / 25.4)
 
 
@@ -63,6 +64,7 @@ def line(look: WordStyle, text: str, settings: str = "") -> str:
 
 
 def rule(room: float, length: float) -> str:
+    """Return a horizontal line of `length`, centred in a column that is `room` wide."""
     side = twips((room - length) / 2)
     border = '<w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="000000"/></w:pBdr>'
     return paragraph(RULE, "", f'{border}<w:ind w:left="{side}" w:right="{side}"/>')
@@ -82,6 +84,7 @@ def row(contents: Iterable[str], widths: Sequence[float]) -> str:
 
 
 def table(rows: Iterable[str], widths: Sequence[float], *, ruled: bool = False) -> str:
+    """Return a table as wide as the text from the XML of its rows, with borders if `ruled`."""
     grid = "".join(f'<w:gridCol w:w="{twips(width)}"/>' for width in widths)
     look, margin = ('<w:tblStyle w:val="TableGrid"/>', twips(1.2)) if ruled else ("", 0)
     margins = "".join(f'<w:{side} w:w="{margin}" w:type="dxa"/>' for side in ("left", "right"))

@@ -152,6 +152,7 @@ class Reader:
         return align == "center"
 
     def _grid(self, element: Element) -> Grid:
+        """Read a table's cells and column widths, or raise if the file has too many cells."""
         rows = [row for row in table_of(element, self._paragraphs).rows if row]
         ends = (cell.column + (cell.width if self.ours else 1) for row in rows for cell in row)
         count = max(ends, default=0)
