@@ -3,7 +3,6 @@
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
-from sqlalchemy import Connection, RowMapping, Table
 from starlette.responses import Response
 
 from hub.errors import NotFound
@@ -23,11 +22,6 @@ def or_404[T](value: T | None) -> T:
 def truthy_or_404[T](value: T | None) -> T:
     """Return the value, or raise NotFound if it is `None`, empty, zero or false."""
     return or_404(value or None)
-
-
-def get_row_or_404(connection: Connection, table: Table, id: int) -> RowMapping:
-    """Return a row by its id. The caller checks the user's rights."""
-    return or_404(connection.execute(table.select().filter_by(id=id)).mappings().first())
 
 
 def redirect_to(url: str) -> Handler:

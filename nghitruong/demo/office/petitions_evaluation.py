@@ -15,7 +15,7 @@ from office.casework.petitions.evaluation import voters
 from office.casework.petitions.evaluation.places import places_of
 from office.casework.petitions.rules import Confirmation, Result
 from office.casework.petitions.tables import Petition, petitions
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.rights.tables import unit
@@ -31,12 +31,11 @@ HEARD = {
 
 
 def _staff_a_commune(site: Site) -> None:
-    days = {"first_day": localtime(site.now()).date(), "last_day": None}
-    post = {"person": COMMUNE.person, "title": "Chủ tịch", "rank": "head", **days}
+    today = localtime(site.now()).date()
     accounts.enrol(site.auth, (COMMUNE,), ADMINISTRATOR, site.now())
     with change(site.office, ADMINISTRATOR, site.now()) as tx:
         if commune := tx.connection.scalar(select(unit.c.id).filter_by(name="UBND xã Ưu Lộc")):
-            appoint(tx, POST, {"unit": commune, **post})
+            appoint(tx, NewPost(commune, COMMUNE.person, "Chủ tịch", "head", today))
 
 
 def add_demo_voices(site: Site) -> None:

@@ -10,7 +10,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from nghitruong.demo.office.roster import add_demo_roster
 from nghitruong.demo.texts import IN_OFFICE
-from office.council.units.appointments import DEPUTY, POST, appoint
+from office.council.units.appointments import NewDeputy, NewPost, appoint
 from office.council.units.register import UNITS
 from office.kit.changes import change
 from office.kit.rights import Actor
@@ -31,11 +31,10 @@ def add_demo_units(site: Site) -> None:
         for kind, name, titles in _units(site.at_hand()):
             unit = UNITS.add(tx, Actor(ADMINISTRATOR.actor), {"kind": kind, "name": name, **days})
             for place, (person, title) in enumerate(titles.items()):
-                values = {"person": person, "title": title, "rank": "member" if place else "head"}
-                posts[person] = appoint(tx, POST, {"unit": unit, **values, **days})
-        week = {"first_day": today, "last_day": today + timedelta(days=6)}
+                rank = "member" if place else "head"
+                posts[person] = appoint(tx, NewPost(unit, person, title, rank, today - IN_OFFICE))
         for holder, person in (("VP02", "VP01"), (OFFICIAL.person, ASSISTANT.person)):
-            appoint(tx, DEPUTY, {"post": posts[holder], "person": person, **week})
+            appoint(tx, NewDeputy(posts[holder], person, today, today + timedelta(days=6)))
         add_demo_roster(tx, site.at_hand(), today - IN_OFFICE)
 
 

@@ -15,7 +15,7 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.administration.delegation.forms import TITLES, MemberForm
 from office.council.roster.queries import members_on, seniority
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.council.units.queries import accounts_by_name
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
@@ -128,14 +128,10 @@ def _save(
     request: PageRequest, new_accounts: list[accounts.NewAccount], tx: Change, form: MemberForm
 ) -> int:
     """Update or add a post, and return its id. A new person's account goes into `new_accounts`."""
-    values = {
-        "title": TITLES[form.position.data],
-        "rank": "member" if form.position.data == "member" else "head",
-        "first_day": form.first_day.data,
-        "last_day": form.last_day.data,
-    }
+    title, rank = TITLES[form.position.data], "member" if form.position.data == "member" else "head"
+    first, last = form.first_day.data, form.last_day.data
     if held := _edited(request, tx.connection):
-        tx.update(post, held.id, **values)
+        tx.update(post, held.id, title=title, rank=rank, first_day=first, last_day=last)
         return held.id
     person = form.person.data
     if not person:
@@ -150,4 +146,5 @@ def _save(
         new_accounts.append(
             accounts.NewAccount(person=person, name=form.name.data, is_delegate=True)
         )
-    return appoint(tx, POST, values | {"unit": delegation_unit(tx.connection), "person": person})
+    unit_id = or_404(delegation_unit(tx.connection))
+    return appoint(tx, NewPost(unit_id, person, title, rank, first, last))

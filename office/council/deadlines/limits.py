@@ -31,7 +31,7 @@ def index(request: PageRequest) -> Response:
     today = localtime(request.now).date()
     deadlines, done = load_deadlines(request.db), get_action_summary(request.db, request, rules)
     calendar = calendar_context(request, deadlines)
-    lines = {code: _lines(deadlines, code, today) for code in limits_in_use()}
+    rule_rows = {code: _rule_rows(deadlines, code, today) for code in limits_in_use()}
     ends = {
         code: describe_deadline(request.user.language, deadlines.due(code, today))
         for code in limits_in_use()
@@ -39,7 +39,7 @@ def index(request: PageRequest) -> Response:
     return render(
         request,
         "deadlines/limits.html",
-        lines=lines,
+        rule_rows=rule_rows,
         ends=ends,
         limits=BY_CODE,
         done=done,
@@ -47,17 +47,17 @@ def index(request: PageRequest) -> Response:
     )
 
 
-def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
+def _rule_rows(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
     versions = [entry for entry in deadlines.rules if entry.code == code]
     in_force = deadlines.due(code, today).rule
-    lines = []
+    rule_rows = []
     for rule in versions:
         standing = "now" if rule is in_force else "later" if rule.first_day > today else "earlier"
         if rule is not rule_on(versions, code, rule.first_day):
             standing = "replaced"
-        lines.append(RuleRow(rule, standing))
-    lines.sort(key=lambda rule_row: (rule_row.rule is in_force, rule_row.rule.first_day))
-    return lines[::-1]
+        rule_rows.append(RuleRow(rule, standing))
+    rule_rows.sort(key=lambda rule_row: (rule_row.rule is in_force, rule_row.rule.first_day))
+    return rule_rows[::-1]
 
 
 def add(request: PageRequest) -> Response:

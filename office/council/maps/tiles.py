@@ -18,7 +18,7 @@ from office.council.maps.shapes import Box
 if TYPE_CHECKING:
     from pmtiles.reader import Reader
 
-PIECE = 16 << 20  # bytes of one tile or directory, packed or not
+MAX_FRAGMENT = 16 << 20  # bytes of one tile or directory, packed or not
 STREETS = 12  # the zoom from which a place can be pointed at
 # No tile of these zooms holds both an archipelago and the mainland, which has streets of its name.
 AT_SEA = range(7, 11)
@@ -31,7 +31,7 @@ def facts_of(file: IO[bytes]) -> dict[str, Any]:
     from pmtiles.reader import Reader
     from pmtiles.tile import SpecVersionUnsupported
 
-    reader = Reader(lru_cache(64)(partial(_piece, file)))  # type: ignore[no-untyped-call]
+    reader = Reader(lru_cache(64)(partial(_read_fragment, file)))  # type: ignore[no-untyped-call]
     try:
         return _facts(reader, file.seek(0, 2))
     except SpecVersionUnsupported:
@@ -102,18 +102,22 @@ def _texts(reader: Any, box: Box) -> Iterator[str]:
             yield _unpacked(reader.get(zoom, column, row) or b"").decode(errors="replace")
 
 
-def _piece(file: IO[bytes], offset: int, length: int) -> bytes:
-    """Read a part of the archive, and refuse one that would unpack to more than `PIECE`."""
+def _read_fragment(file: IO[bytes], offset: int, length: int) -> bytes:
+    """Read a part of the archive, and refuse one that would unpack to more than `MAX_FRAGMENT`."""
     file.seek(offset)
-    piece = file.read(min(length, PIECE))
+    fragment = file.read(min(length, MAX_FRAGMENT))
     with suppress(zlib.error):  # whoever uses it says so
-        _unpacked(piece)  # the reader itself would unpack without a bound
-    return piece
+        _unpacked(fragment)  # the reader itself would unpack without a bound
+    return fragment
 
 
-def _unpacked(piece: bytes) -> bytes:
-    """Return bytes decompressed if they are gzipped. Refuse a result of `PIECE` bytes or more."""
-    whole = zlib.decompressobj(31).decompress(piece, PIECE) if piece.startswith(_GZIP) else piece
-    if len(whole) >= PIECE:
+def _unpacked(fragment: bytes) -> bytes:
+    """Decompress gzipped bytes. Refuse a result of `MAX_FRAGMENT` bytes or more."""
+    whole = (
+        zlib.decompressobj(31).decompress(fragment, MAX_FRAGMENT)
+        if fragment.startswith(_GZIP)
+        else fragment
+    )
+    if len(whole) >= MAX_FRAGMENT:
         raise UserError("maps.damaged")
     return whole

@@ -94,8 +94,8 @@ def _rows(result: dict[int, Rings]) -> list[dict[str, Any]]:
 
 
 def _take_in(job: Job[UploadArgs]) -> Outcome | None:
-    arrival = Arrival()
-    return upload_job(TAKE_IN.name, arrival.receive, arrival.screen).run(job)
+    upload = Arrival()
+    return upload_job(TAKE_IN.name, upload.receive, upload.screen).run(job)
 
 
 TAKE_IN = JobKind("maps.taking_in", _take_in, args=UploadArgs)

@@ -21,7 +21,7 @@ from office.council.roster.bodies import (
 from office.council.roster.operations import end_post, get_or_create_unit
 from office.council.roster.permissions import KEEPERS
 from office.council.roster.queries import seniority
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.council.units.register import UNITS
 from office.kit.acts import get_action_summary, run_idempotent
 from office.kit.changes import Change
@@ -117,5 +117,4 @@ def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
             end_post(tx, held, day)
             leave_posts(tx, held.person, day)
     if not any(held.person == head.person and held.title == head.title for held in head_posts):
-        values = {"unit": head.unit, "person": head.person, "title": head.title}
-        appoint(tx, POST, {**values, "rank": "head", "first_day": day})
+        appoint(tx, NewPost(head.unit, head.person, head.title, "head", day))

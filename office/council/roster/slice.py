@@ -1,4 +1,7 @@
-"""Registers the pages of people and bodies. Importing a list is in `office.sessions.session.membership`."""
+"""Registers the pages of people and bodies.
+
+Importing a list is in `office.sessions.session.membership`.
+"""
 
 from functools import partial
 

@@ -28,7 +28,7 @@ from office.council.roster.tables import mandates
 from office.kit.changes import deleted_rows
 from office.kit.holdings import Departure, handover
 from office.kit.holdings.departure import departure_of
-from office.kit.holdings.handover import HoldingLines
+from office.kit.holdings.handover import HoldingRows
 from office.kit.rights import actor
 from office.kit.rights.tables import post
 from office.kit.today import Todo
@@ -58,7 +58,7 @@ class DepartingDelegate(NamedTuple):
     status: str  # the end of a catalogue key, `roster.end_status_…`
     last_day: date | None
     departure: Departure
-    listings: list[HoldingLines]
+    listings: list[HoldingRows]
 
     @property
     def person(self) -> str:

@@ -27,7 +27,7 @@ def page(request: PageRequest, error: UserError | None = None) -> Response:
     holders = list_holders(request.db, request, change)
     done = undoable(request)
     closed = {each.person for each in accounts.list_accounts(request.site.auth) if each.closed}
-    lines = [line for each in holders for listing in each.listings for line in listing.lines]
+    rows = [row for each in holders for listing in each.listings for row in listing.rows]
     return render(
         request,
         "roster/term_end.html",
@@ -37,8 +37,8 @@ def page(request: PageRequest, error: UserError | None = None) -> Response:
         is_ahead=change.day > request.today,
         holders=holders,
         locked_out=[each.name for each in change.new.values() if each.person in closed],
-        held=sum(len(line.things) for line in lines),
-        unowned=sum(len(line.things) for line in lines if line.chosen == handover.KEEP),
+        held=sum(len(row.things) for row in rows),
+        unowned=sum(len(row.things) for row in rows if row.chosen == handover.KEEP),
         closable=[each.person for each in holders if each.may_close],
         ticked=request.form_lists.get("close", ()),
         sections=load_sections(request, Slot.TERM_END, str(change.day)) if change.new else [],

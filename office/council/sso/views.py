@@ -37,6 +37,7 @@ _waiting = BoundedSemaphore(MAX_WAITING)
 
 def or_password_form(handler: Handler) -> Handler:
     """Wrap a handler so that a failed sign-in shows the password form with the error."""
+
     def wrapper(request: PageRequest) -> Response:
         try:
             return handler(request)

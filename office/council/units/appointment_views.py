@@ -60,8 +60,10 @@ def save(kind: AppointmentKind, request: PageRequest) -> Response:
             return None
         elif row:
             tx.update(kind.table, row.id, **form.data)
+        elif kind is POST:
+            appointments.appoint(tx, appointments.NewPost(parent.id, **form.data))
         else:
-            appointments.appoint(tx, kind, form.data | {kind.parent.name: parent.id})
+            appointments.appoint(tx, appointments.NewDeputy(parent.id, **form.data))
         if row and tx.logged_id:
             appointments.notify_of_change(tx, row.person, unit)
         if isinstance(row, HeldPost) and (day := _first_day_without(request, row, form)):

@@ -12,7 +12,6 @@ from office.council.units.permissions import KEEP, NAME_DEPUTY
 from office.council.units.queries import get_by_id
 from office.council.units.tables import DeputyAppointment
 from office.kit.changes import Change, history
-from office.kit.database.rows import Values
 from office.kit.notices import notify
 from office.kit.notices.mail import is_outdated
 from office.kit.notices.tables import Notice
@@ -42,21 +41,36 @@ POST = AppointmentKind(post, unit, PostForm, KEEP)
 DEPUTY = AppointmentKind(deputy, post, DeputyForm, NAME_DEPUTY)
 
 
-def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
+class NewPost(NamedTuple):
+    unit: int
+    person: str
+    title: str
+    rank: str
+    first_day: date
+    last_day: date | None = None
+
+
+class NewDeputy(NamedTuple):
+    post: int
+    person: str
+    first_day: date
+    last_day: date
+
+
+def appoint(tx: Change, new: NewPost | NewDeputy) -> int:
     """Add an appointment, notify the person, and return its id.
 
     The notice is mailed at once if the appointment holds from today.
     """
-    if kind is POST:
-        unit_id, title = values["unit"], values["title"]
-    else:
-        held = get_by_id(tx.connection, HeldPost, values["post"])
-        unit_id, title = held.unit, held.title
-    first, last = values["first_day"], values.get("last_day")
+    first, last = new.first_day, new.last_day
     today = localtime(tx.now).date()
-    if kind is DEPUTY:
-        require_able(tx.connection, Action.WORK, values["person"], max(first, today), unit_id)
-    id = int(tx.insert(kind.table, **values))
+    if isinstance(new, NewPost):
+        kind, unit_id, title = POST, new.unit, new.title
+    else:
+        held = get_by_id(tx.connection, HeldPost, new.post)
+        kind, unit_id, title = DEPUTY, held.unit, held.title
+        require_able(tx.connection, Action.WORK, new.person, max(first, today), unit_id)
+    id = int(tx.insert(kind.table, **new._asdict()))
     if kind is POST:
         _require_mandate(tx.connection, id, max(first, min(today, last or today)))
     holds = select(post.c.id).join(unit).where(post_in_force(today))
@@ -65,10 +79,10 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
     opens_unit = tx.connection.scalar(holds.where(kind.table.c.id == id))
     notify(
         tx.connection,
-        values["person"],
+        new.person,
         f"units.{kind.table.name}_given",
         tx.now,
-        link=f"/office/units/{unit_id}" if opens_unit else notices_of(tx, values["person"]),
+        link=f"/office/units/{unit_id}" if opens_unit else notices_of(tx, new.person),
         due=first,
         title=title,
         unit=get_by_id(tx.connection, Unit, unit_id).name,

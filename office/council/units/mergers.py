@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
-from office.council.units.appointments import POST, appoint, drop_void_notices
+from office.council.units.appointments import NewPost, appoint, drop_void_notices
 from office.council.units.tables import Merger, mergers
 from office.kit.changes import Change, history
 from office.kit.database.records import fetch_all, get_or_404
@@ -115,6 +115,5 @@ def _carry_over(tx: Change, old: Unit, heir: int) -> int:
     staying = query.where(post.c.person.not_in(already_there), lasting)
     posts = {entry.person: entry for entry in fetch_all(tx.connection, HeldPost, staying)}
     for held in posts.values():
-        kept = {"person": held.person, "title": held.title, "last_day": held.last_day}
-        appoint(tx, POST, kept | {"unit": heir, "rank": "member", "first_day": today})
+        appoint(tx, NewPost(heir, held.person, held.title, "member", today, held.last_day))
     return len(posts)

@@ -19,7 +19,8 @@ mergers = Table(
     sqlite_autoincrement=True,
 )
 
-# By name, because a ministry is not a unit. A migration of `office.casework.petitions.sending` creates it.
+# By name, because a ministry is not a unit. A migration of `office.casework.petitions.sending`
+# creates it.
 contacts = Table(
     "petition_contact",
     office,

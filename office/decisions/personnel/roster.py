@@ -24,7 +24,7 @@ from office.council.roster.titles import (
     move_committee,
     without_former_heads_seat,
 )
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.decisions.personnel.rules import Action, Decision
 from office.decisions.personnel.tables import entries
 from office.kit.changes import Change, change_within
@@ -47,7 +47,7 @@ class Update(NamedTuple):
     delegates: tuple[tuple[Delegate, Delegate], ...] = ()  # before and after
     ended_mandate: Mandate | None = None
     ended_posts: tuple[HeldPost, ...] = ()  # in the People's Committee, as is the new one
-    new_post: dict[str, object] | None = None
+    new_post: NewPost | None = None
 
 
 def plan_update(connection: Connection, decision: Decision) -> Update | None:
@@ -151,7 +151,7 @@ def _in_executive(connection: Connection, decision: Decision, person: str) -> Up
     rank = "member" if decision.office is Office.EXECUTIVE_MEMBER else "head"
     return Update(
         ended_posts=(*former, *(held for held in posts if held.person == person)),
-        new_post={"unit": unit, "person": person, "title": title, "rank": rank},
+        new_post=NewPost(unit, person, title, rank, decision.day),
     )
 
 
@@ -190,4 +190,4 @@ def _apply(tx: Change, decision: Decision, update: Update) -> None:
     for held in update.ended_posts:
         operations.end_post(tx, held, decision.day)
     if update.new_post:
-        appoint(tx, POST, {**update.new_post, "first_day": decision.day})
+        appoint(tx, update.new_post)

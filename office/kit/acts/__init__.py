@@ -1,4 +1,7 @@
-"""Form actions that are idempotent, run in batches when large, and can be undone."""
+"""Form actions that are idempotent, run in batches when large, and can be undone.
+
+An *action* is all that one submission of a form did, in one or more changes.
+"""
 
 from office.kit.acts.bulk import Bulk, Step
 from office.kit.acts.idempotency import is_resubmission, run_idempotent, submission_key

@@ -63,10 +63,8 @@ class Reply(msgspec.Struct, frozen=True):
         raise self.error("connections.refused", answer)
 
     @overload
-        """Decode the body whatever the status. `check().json()` also requires a 2xx."""
     def json(self) -> dict[str, Any]: ...
     @overload
-        """Decode the body whatever the status. `check().json()` also requires a 2xx."""
     def json[Shape](self, shape: type[Shape]) -> Shape: ...
     def json(self, shape: Any = dict) -> Any:
         """Decode the body whatever the status. `check().json()` also requires a 2xx."""

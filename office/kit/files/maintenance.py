@@ -115,10 +115,10 @@ def _remove_attachments(job: Job) -> None:
         orphaned = (_is_orphan(tables[name]) for name in names & tables.keys())
         unused = select(attachments).where(or_(attachments.c.removed_at < before, *orphaned))
         ids = connection.scalars(unused.with_only_columns(attachments.c.id)).all()
-    for piece in pieces(ids):
+    for batch in pieces(ids):
         job.progress(0, 0)
         with change(job.office, ActingUser("hub", ""), job.now) as tx:
-            for id in piece:
+            for id in batch:
                 _delete_expired(tx, unused.where(attachments.c.id == id))
 
 

@@ -30,22 +30,22 @@ REVIEW, REVIEWED, CHOICE = "review", "reviewed", "held:"
 END, KEEP, TO = "end", "keep", "to:"
 
 
-class ChoiceLine(NamedTuple):
+class ChoiceRow(NamedTuple):
     field: str
     things: Sequence[Held]
     options: dict[str, str]
     chosen: str
 
 
-class HoldingLines(NamedTuple):
+class HoldingRows(NamedTuple):
     holding: Holding
-    lines: list[ChoiceLine]
+    rows: list[ChoiceRow]
 
 
 class ReviewNeeded(Exception):
     """Rolls a change back, to show first what its person holds."""
 
-    def __init__(self, departure: Departure, listings: list[HoldingLines]) -> None:
+    def __init__(self, departure: Departure, listings: list[HoldingRows]) -> None:
         super().__init__()
         self.departure = departure
         self.listings = listings
@@ -118,18 +118,18 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
             _apply(tx, departure, holding, thing, _choice(departure, holding, thing))
 
 
-def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingLines]:
-    """Return the lines for the work that somebody loses, for one form about several leavers.
+def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingRows]:
+    """Return the rows for the work that somebody loses, for one form about several leavers.
 
-    Every line has the option to decide later, which is preselected unless `propose` is set. Things
+    Every row has the option to decide later, which is preselected unless `propose` is set. Things
     on devices are left out, because they end with the account.
     """
     return [
-        HoldingLines(
+        HoldingRows(
             holding,
             [
-                _for_shared_form(departure, line, propose)
-                for line in _lines(departure, holding, things)
+                _for_shared_form(departure, row, propose)
+                for row in _rows(departure, holding, things)
             ],
         )
         for holding in holdings()
@@ -138,30 +138,30 @@ def list_work(connection: Connection, departure: Departure, *, propose: bool) ->
     ]
 
 
-def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> ChoiceLine:
-    request, field = departure.request, f"{line.field}@{departure.person}"
-    options = {KEEP: text(request.user.language, "holdings.later")} | line.options
+def _for_shared_form(departure: Departure, row: ChoiceRow, propose: bool) -> ChoiceRow:
+    request, field = departure.request, f"{row.field}@{departure.person}"
+    options = {KEEP: text(request.user.language, "holdings.later")} | row.options
     chosen = request.form.get(field, "")
     if chosen not in options:
-        chosen = line.chosen if propose and line.chosen in options else KEEP
-    return ChoiceLine(field, line.things, options, chosen)
+        chosen = row.chosen if propose and row.chosen in options else KEEP
+    return ChoiceRow(field, row.things, options, chosen)
 
 
-def is_answered(request: PageRequest, listings: Sequence[HoldingLines]) -> bool:
-    lines = (line for listing in listings for line in listing.lines)
-    return all(request.form.get(line.field) in line.options for line in lines)
+def is_answered(request: PageRequest, listings: Sequence[HoldingRows]) -> bool:
+    rows = (row for listing in listings for row in listing.rows)
+    return all(request.form.get(row.field) in row.options for row in rows)
 
 
-def choices_of(listings: Sequence[HoldingLines]) -> dict[str, str]:
+def choices_of(listings: Sequence[HoldingRows]) -> dict[str, str]:
     return {
-        _fields(holding, thing)[0]: line.chosen
-        for holding, lines in listings
-        for line in lines
-        for thing in line.things
+        _fields(holding, thing)[0]: row.chosen
+        for holding, rows in listings
+        for row in rows
+        for thing in row.things
     }
 
 
-def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingLines]) -> None:
+def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingRows]) -> None:
     """Carry out the choices in `listings` for the things that the person still holds.
 
     Another leaver's choice in the same form may already have settled some.
@@ -201,16 +201,16 @@ def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everythi
 
 def list_holdings(
     connection: Connection, departure: Departure, *, everything: bool = False
-) -> list[HoldingLines]:
+) -> list[HoldingRows]:
     return [
-        HoldingLines(holding, list(_lines(departure, holding, things)))
+        HoldingRows(holding, list(_rows(departure, holding, things)))
         for holding in holdings()
         if (things := _find(connection, departure, holding, everything))
     ]
 
 
 def render_listings(
-    departure: Departure, listings: list[HoldingLines], error: UserError | None = None
+    departure: Departure, listings: list[HoldingRows], error: UserError | None = None
 ) -> Response:
     request = departure.request
     dropped = ("token", "ask", "workspace", REVIEW, REVIEWED)
@@ -255,15 +255,15 @@ def _find(
     return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
 
 
-def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[ChoiceLine]:
-    """Yield a line for each thing. In a long list, things with the same choices share a line."""
+def _rows(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[ChoiceRow]:
+    """Yield a row for each thing. In a long list, things with the same choices share a row."""
     by_field: dict[str, list[Held]] = {}
     for thing in things:
         own, shared = _fields(holding, thing)
         by_field.setdefault(own if len(things) <= LISTED_SINGLY else shared, []).append(thing)
     for field, alike in by_field.items():
         options = _options(departure, holding, alike[0])
-        yield ChoiceLine(field, alike, options, _choice(departure, holding, alike[0]))
+        yield ChoiceRow(field, alike, options, _choice(departure, holding, alike[0]))
 
 
 def _fields(holding: Holding, thing: Held) -> tuple[str, str]:

@@ -26,9 +26,9 @@ def settle_deadline(row: Row, field: str) -> date | None:
         return day
     offered = (*choices(UNDECIDED), literal_choice(day.isoformat(), format_value(day)))
     # Rows with the same wording and day share one question in the preview.
-    subject = fingerprint_of([written, day.isoformat()])
+    shared = fingerprint_of([written, day.isoformat()])
     words = abbreviate_value(unread)
-    if row.ask_once(subject, "deadline", field, offered, words=words) != UNDECIDED:
+    if row.ask_once(shared, "deadline", field, offered, words=words) != UNDECIDED:
         return day
     row.report("office.import.deadline_unclear", field)
     return None

@@ -84,8 +84,8 @@ class Statuses:
         heading_status = self.read(heading.text, today, is_heading=True).status if heading else ""
         differs = heading_status and (heading_status in self.ended) != (status in self.ended)
         if heading and differs and field not in row.corrected:
-            subject = f"{heading.text}|{written}"
-            return self._ask(row, field, "status_differs", subject, heading=heading.text)
+            shared = f"{heading.text}|{written}"
+            return self._ask(row, field, "status_differs", shared, heading=heading.text)
         return status
 
     def settle_note(self, row: Row, field: str, usual: str, today: date) -> str:
@@ -121,20 +121,20 @@ class Statuses:
     def _settle_by_heading(self, row: Row, field: str, heading: Heading, today: date) -> str:
         status = self.read(heading.text, today, is_heading=True).status
         if not (status and heading.is_certain):
-            subject = f"{row.sheet}|{heading.text}"
-            return self._ask(row, field, "status_heading", subject, heading=heading.text)
+            shared = f"{row.sheet}|{heading.text}"
+            return self._ask(row, field, "status_heading", shared, heading=heading.text)
         row.report("office.import.from_heading", field, heading=abbreviate_value(heading.text))
         return status
 
-    def _ask(self, row: Row, field: str, about: str, subject: str, **quoted: str) -> str:
-        """Ask for a status once for all rows with the same `subject` text, and return the answer.
+    def _ask(self, row: Row, field: str, about: str, shared: str, **quoted: str) -> str:
+        """Ask for a status once for all rows with the same `shared` text, and return the answer.
 
         Until the user has answered, these rows have an error.
         """
         values = {name: abbreviate_value(words) for name, words in quoted.items()}
         offered = (*choices(UNDECIDED), *self._offered)
-        subject = fingerprint_of(normalize_text(subject) or subject)
-        answer = row.ask_once(subject, about, field, offered, **values)
+        shared = fingerprint_of(normalize_text(shared) or shared)
+        answer = row.ask_once(shared, about, field, offered, **values)
         if answer == UNDECIDED:
             row.report("office.import.status_unclear", field)
         return answer

@@ -1,4 +1,7 @@
-"""Lists with search, filters, saved views, sorting, pagination, row selection and export."""
+"""Lists with search, filters, saved views, sorting, pagination, row selection and export.
+
+`visible` is always the condition for the rows that the user may see.
+"""
 
 from office.kit.derived_columns import derived_values, identity_column, order_column, words_column
 from office.kit.lists.exporter import Exporter

@@ -35,7 +35,7 @@ class _FailedMail(Record, frozen=True):
     recipient: str
 
 
-class _Line(NamedTuple):
+class _Failure(NamedTuple):
     """The failed mails about one matter, oldest first."""
 
     kind: MailKind
@@ -45,26 +45,26 @@ class _Line(NamedTuple):
 
 def todos(request: PageRequest, home: str = "/office") -> list[Todo]:
     """Return the user's to-dos that lead to pages below `home`."""
-    lines = list(_lines(request, home))
-    to_people = any(mail.person for line in lines for mail in line.mails)
+    failures = list(_failures(request, home))
+    to_people = any(mail.person for failure in failures for mail in failure.mails)
     names = accounts.names(request.site.auth) if to_people else {}
     action = OWN_DISMISS if home == MY else DISMISS
-    return [_todo(request.user.language, line, names, action) for line in lines]
+    return [_todo(request.user.language, failure, names, action) for failure in failures]
 
 
 def dismiss(request: PageRequest) -> Response:
     """Remove one of the user's to-dos for everybody. A mail that has failed since then stays."""
     home = MY if request.user.path == OWN_DISMISS else "/office"
     last = parse_id(request.query.get("mail", ""))
-    lines = list(_lines(request, home))
-    for line in lines:
-        if last in (ids := [mail.id for mail in line.mails]):
+    failures = list(_failures(request, home))
+    for failure in failures:
+        if last in (ids := [mail.id for mail in failure.mails]):
             with write(request.site.office) as connection:
-                clear_failures(connection, line.kind.name, FAILED.id.in_(ids), FAILED.id <= last)
+                clear_failures(connection, failure.kind.name, FAILED.id.in_(ids), FAILED.id <= last)
     return request.redirect(home)
 
 
-def _lines(request: PageRequest, home: str) -> Iterator[_Line]:
+def _failures(request: PageRequest, home: str) -> Iterator[_Failure]:
     """Yield what concerns the user. All kinds are asked in one query, if any mail has failed."""
     failed = set(request.db.scalars(_KINDS_FAILED))
     kinds = [
@@ -91,20 +91,22 @@ def _lines(request: PageRequest, home: str) -> Iterator[_Line]:
         for matter in shown:
             paths = (path.format(matter) for path in kind.paths if path.startswith(home))
             if path := next((it for it in paths if may_see(request.site, request.user, it)), ""):
-                yield _Line(kind, path, matters[matter])
+                yield _Failure(kind, path, matters[matter])
 
 
-def _todo(language: str, line: _Line, names: Mapping[str, str], action: str) -> Todo:
-    """Word a line. `names` has the accounts' names, and `action` is the path that dismisses it."""
-    last = line.mails[-1]
-    to = [*dict.fromkeys(it.recipient or names.get(it.person, it.person) for it in line.mails)]
+def _todo(language: str, failure: _Failure, names: Mapping[str, str], action: str) -> Todo:
+    """Word a failure. `names` has the accounts' names, and `action` the path that dismisses it."""
+    last = failure.mails[-1]
+    to = [*dict.fromkeys(it.recipient or names.get(it.person, it.person) for it in failure.mails)]
     named = ", ".join(to[:MOST_NAMED]) + (f" +{len(to) - MOST_NAMED}" if to[MOST_NAMED:] else "")
     why = "notices.failed_refused" if last.status else "notices.failed_given_up"
     return Todo(
-        title=text(language, line.kind.title, about=line.kind.format_about(last.about), to=named),
+        title=text(
+            language, failure.kind.title, about=failure.kind.format_about(last.about), to=named
+        ),
         detail=text(language, why, status=last.status),
-        path=line.path,
+        path=failure.path,
         act=text(language, "notices.failed_look"),
-        urgent=line.kind.blocks_work and bool(last.status),
+        urgent=failure.kind.blocks_work and bool(last.status),
         dismiss=f"{action}?mail={last.id}",
     )

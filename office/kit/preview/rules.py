@@ -25,12 +25,12 @@ class Labels(Struct, frozen=True):
 
 
 def parse_action(form: Mapping[str, str]) -> tuple[str, str]:
-    """Split the pressed button's value, `ACTION:SUBJECT`. Both are empty for the main button.
+    """Split the pressed button's value, `ACTION:TARGET`. Both are empty for the main button.
 
-    The subject is what the action applies to, such as a row's id.
+    The target is what the action applies to, such as a row's id.
     """
-    action, _, subject = form.get("do", "").partition(":")
-    return action, subject
+    action, _, target = form.get("do", "").partition(":")
+    return action, target
 
 
 def apply_form(
@@ -41,9 +41,9 @@ def apply_form(
     The form has choices in `is:ID` and `answer:ID`, and corrections in `cell:FIELD:ROW`. Its button
     may keep or skip a row, `use` a suggestion, `undo` a decision or `forget` the saved layouts.
     """
-    action, subject = parse_action(form)
+    action, target = parse_action(form)
     submitted = dict((*_changed(form, "is:"), *_changed(form, "answer:")))
-    submitted |= {subject: action} if action in (KEEP, SKIP) else {}
+    submitted |= {target: action} if action in (KEEP, SKIP) else {}
     allowed = allowed_answers(review, labels)
     submitted = {id: value for id, value in submitted.items() if value in allowed.get(id, ())}
     # The fields of one kind of table mean nothing in another.
@@ -53,12 +53,12 @@ def apply_form(
     answers = {
         id: value for id, value in (before.answers | submitted).items() if id not in obsolete
     }
-    cell, _, suggestion = subject.partition("=")
+    cell, _, suggestion = target.partition("=")
     fields = {**form, f"cell:{cell}": suggestion} if action == "use" else form
     cells = _corrected(before, fields, review, labels)
     if action == "undo":
-        answers.pop(subject, None)
-        cells.pop(subject, None)
+        answers.pop(target, None)
+        cells.pop(target, None)
     after = replace(before, answers=answers, cells=cells)
     return without_saved_layouts(after, review) if action == "forget" else after
 

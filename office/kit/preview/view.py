@@ -74,10 +74,10 @@ class View:
 
 def return_query(form: Mapping[str, str], before: Review, after: Review) -> str:
     """Return the query and anchor to redirect to. New questions switch to the review tab."""
-    action, subject = parse_action(form)
+    action, target = parse_action(form)
     where = {name: form.get(name, "") for name in ("tab", "page")}
     if action in ("tab", "page", "edit"):
-        where = {action: subject} if action == "tab" else where | {action: subject}
+        where = {action: target} if action == "tab" else where | {action: target}
     asked_before = {question.id for question in before.questions}
     if any(question.id not in asked_before for question in after.unanswered):
         where["tab"] = "look"

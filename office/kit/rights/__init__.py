@@ -4,6 +4,8 @@ READ = Policy(all=ORGANIZERS, unit=POST_HOLDERS)
 Page("/office/tasks", READ.allowed, get=...)
 may(actor_of(request), READ, row)
 select(task).where(permitted(actor_of(request), READ, task))
+
+An *actor* is a person with their roles and posts, and a *deputy* stands in for a post's holder.
 """
 
 from hub.auth.posts import HEADS, INSIDE, OUTSIDE, POST_HOLDERS, PostRole

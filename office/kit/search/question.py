@@ -23,7 +23,7 @@ from office.kit.search.spelling import ABBREVIATIONS, i_to_y, y_to_i
 
 KEYWORDS = 4  # up to so many syllables are keywords, not a sentence
 RELATED_SYLLABLE = 0.2  # of the weight of a related phrase's pairs
-# The manual's further phrases can't be used here: `xin lỗi` and `giúp đỡ` are subjects in law.
+# The manual's further phrases can't be used here: `xin lỗi` and `giúp đỡ` are topics in law.
 _PHRASES = question_pattern(
     (
         *("đúng hay sai", "bao nhiêu", "bao giờ", "bao lâu", "khi nào", "sau đây", "dưới đây"),
@@ -87,7 +87,7 @@ class Question(Struct, frozen=True, dict=True):
 
 
 def parse_question(text: str, related_phrases: Mapping[str, float] | None = None) -> Question:
-    """Parse a question. `related_phrases` gives other words for its subject, with their weights."""
+    """Parse a question. `related_phrases` gives other words for its topic, with their weights."""
     spelt = spell_numbers(text)
     lower, numbers = spelt.lower(), [str(number) for _, number in find_numbers(spelt)]
     parts = [part for part in map(parse, _ASKING.split(lower)) if part.words] or [parse(lower)]

@@ -22,7 +22,7 @@ class Findings:
     tables: list[SeenTable] = field(default_factory=list)
     rows: list[Row] = field(default_factory=list)
     covers: list[str] = field(default_factory=list)  # lines of text that head no table
-    subjects: dict[str, set[str]] = field(default_factory=dict)  # of `Row.ask_once`, by kind
+    asked_once: dict[str, set[str]] = field(default_factory=dict)  # of `Row.ask_once`, by kind
 
     def put_question(self, question: Question) -> str:
         """Record a question, and return the clerk's answer or else its first choice.

@@ -109,19 +109,19 @@ class Row:
         return self.findings.put_question(replace(question, id=f"{self.id}.{about}"))
 
     def ask_once(
-        self, subject: str, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
+        self, shared: str, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
     ) -> str:
-        """Ask one question for all rows with the same `subject`, and return its answer or default.
+        """Ask one question for all rows with the same `shared`, and return its answer or default.
 
-        The subject is any key that these rows share. The question is shown at the first of them.
-        Beyond `MOST_SHARED_QUESTIONS` subjects, the default applies without asking.
+        That is any key that these rows share. The question is shown at the first of them.
+        Beyond `MOST_SHARED_QUESTIONS` keys, the default applies without asking.
         """
-        subjects = self.findings.subjects.setdefault(about, set())
-        if subject not in subjects and len(subjects) >= MOST_SHARED_QUESTIONS:
+        asked_once = self.findings.asked_once.setdefault(about, set())
+        if shared not in asked_once and len(asked_once) >= MOST_SHARED_QUESTIONS:
             return offered[0].value
-        subjects.add(subject)
+        asked_once.add(shared)
         question = self._question(about, field, offered, values)
-        return self.findings.put_question(replace(question, id=f"{subject}.{about}"))
+        return self.findings.put_question(replace(question, id=f"{shared}.{about}"))
 
     def doubt(self, reason: str, *answers: str, **values: str | int) -> str:
         """Ask whether this is a record at all, and return the answer. SKIP leaves the row out.

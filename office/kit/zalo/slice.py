@@ -1,4 +1,7 @@
-"""Registers the recipients' pages and the job. The administrator's are in `office/administration/admin/`."""
+"""Registers the recipients' pages and the job.
+
+The administrator's are in `office/administration/admin/`.
+"""
 
 from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, SEAT_DOOR
 from office.kit.notices.slice import READERS

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
 from office.text.official.document import Block, Paragraph, Runs, Style, Table
-from office.text.official.texts import ARTICLE, pad_row, pieces
+from office.text.official.texts import ARTICLE, pad_row, split_bold
 
 
 class PlacedCell(NamedTuple):
@@ -47,7 +47,7 @@ def runs_of(paragraph: Paragraph) -> Runs:
     # A keyed paragraph must come back from Word as it went out.
     article = None if paragraph.key else ARTICLE.match(paragraph.text)
     bold = paragraph.bold or ((article[0],) if article else ())
-    cut = pieces(clean_for_print(paragraph.text), tuple(map(clean_for_print, bold)))
+    cut = split_bold(clean_for_print(paragraph.text), tuple(map(clean_for_print, bold)))
     return paragraph.runs or tuple((words, "b" * strong) for words, strong in cut)
 
 

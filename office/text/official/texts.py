@@ -132,7 +132,7 @@ def annex_reference(official: Official, annex: Annex) -> str:
     )
 
 
-def pieces(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
+def split_bold(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
     """Split a text into pieces, each with whether it is bold.
 
     Each of the bold `phrases` is used once, where possible after the one before it.

@@ -5,7 +5,7 @@ import re
 from hub.meeting.sitting.names import fold
 from office.text.similarity.spelling import lacks_diacritics
 
-# Only words for the same thing. What merely belongs to a subject is in `topics.txt`.
+# Only words for the same thing. What merely belongs to a topic is in `topics.txt`.
 _TERMS = {
     "xe máy": ("xe mô tô", "xe gắn máy"),
     "xe hơi": ("xe ô tô",),

@@ -8,20 +8,20 @@ from office.kit import pieces as module
 from office.kit.pieces import pieces
 
 
-def test_a_piece_ends_after_a_hundred_items(monkeypatch):
+def test_a_batch_ends_after_a_hundred_items(monkeypatch):
     monkeypatch.setattr(module, "monotonic", lambda: 0)
-    assert [len(list(piece)) for piece in pieces(range(250))] == [100, 100, 50]
+    assert [len(list(batch)) for batch in pieces(range(250))] == [100, 100, 50]
     assert list(pieces([])) == []
 
 
 @pytest.mark.parametrize(
     ("seconds", "expected"), [(0.1, ["abc", "def", "g"]), (5, list("abcdefg"))]
 )
-def test_slow_items_make_shorter_pieces(monkeypatch, seconds, expected):
+def test_slow_items_make_shorter_batches(monkeypatch, seconds, expected):
     monkeypatch.setattr(module, "monotonic", count(0, seconds).__next__)
-    assert ["".join(piece) for piece in pieces("abcdefg")] == expected
+    assert ["".join(batch) for batch in pieces("abcdefg")] == expected
 
 
-def test_an_unread_piece_is_an_error_and_no_endless_loop():
+def test_an_unread_batch_is_an_error_and_no_endless_loop():
     with pytest.raises(RuntimeError, match="not read"):
         list(pieces("ab"))

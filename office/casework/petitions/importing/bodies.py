@@ -95,6 +95,6 @@ def _ask(row: Row, names: list[str]) -> str:
     )
     subject = fingerprint_of(names)
     answer = row.ask_once(subject, "lead", "body", choices)
-    if subject not in row.findings.subjects["lead"]:  # too many questions for one page
+    if subject not in row.findings.asked_once["lead"]:  # too many questions for one page
         row.report("office.import.several_names", "body", value=row.written("body"))
     return offered.get(answer, "")

@@ -70,9 +70,8 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str = "") -> N
     for row in group:
         tx.delete(deputy, row.id)
         if person in departure.members(row.unit):
-            days = {"first_day": row.first_day, "last_day": row.last_day}
-            values = {"post": row.post, "person": person, **days}
-            appointments.appoint(tx, appointments.DEPUTY, values)
+            named = appointments.NewDeputy(row.post, person, row.first_day, row.last_day)
+            appointments.appoint(tx, named)
     for absence in _absences(tx.connection, group[0], departure.person):
         tx.update(absences, absence, deputy=person, deputy_name=departure.names.get(person, ""))
 

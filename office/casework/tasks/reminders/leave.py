@@ -34,7 +34,7 @@ def enter(tx: Change, **absence: Any) -> int:
     for entry in tx.connection.scalars(query.where(post.c.unit.in_(shared))).all():
         named = {"post": entry, "person": absence["deputy"], **days}
         if not tx.connection.scalar(select(deputy.c.id).filter_by(**named).limit(1)):
-            appointments.appoint(tx, appointments.DEPUTY, named)
+            appointments.appoint(tx, appointments.NewDeputy(**named))
     return int(tx.insert(absences, **absence))
 
 

@@ -1,4 +1,8 @@
-"""Parses a file into grids. The format is detected from the content, never from the name."""
+"""Parses a file into grids. The format is detected from the content, never from the name.
+
+Each parser fills a *book*, whose texts are *spans*: stretches in one font. An *index* is a
+superscript or subscript.
+"""
 
 import json
 import re

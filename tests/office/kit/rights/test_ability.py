@@ -124,7 +124,7 @@ def test_a_suspended_delegate_is_no_deputy_and_no_host_and_gets_no_link(council)
     with council.change() as tx:
         assert with_deputies(tx.connection, NGA, tx.now) == []
     with pytest.raises(UserError, match="refused_suspended"), council.change() as tx:
-        appointments.appoint(tx, appointments.DEPUTY, named)
+        appointments.appoint(tx, appointments.NewDeputy(**named))
     with pytest.raises(UserError, match="refused_suspended"):
         council.plan_reception(NGA)
 

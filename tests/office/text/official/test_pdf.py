@@ -10,7 +10,7 @@ from pyhanko.sign.fields import enumerate_sig_fields
 from office.text.official.document import Paragraph, Style, Table
 from office.text.official.files import official_pdf, place_of
 from office.text.official.pdf.strips import HEIGHT, WIDTH
-from office.text.official.texts import pieces
+from office.text.official.texts import split_bold
 from tests.office.text.official.papers import EDE, SPOKEN, minutes, pages_of, preflight
 from tests.office.text.official.pdf_helpers import laid_out, measure
 from tests.support.machine import needs
@@ -102,4 +102,4 @@ def test_the_place_follows_from_the_council(council, place):
 
 
 def test_bold_phrases_may_overlap_or_be_missing():
-    assert pieces("a b c", ("b c", "a b", "x", "")) == [("a b", True), (" c", True)]
+    assert split_bold("a b c", ("b c", "a b", "x", "")) == [("a b", True), (" c", True)]
