@@ -10,7 +10,6 @@ KINDS = {"news": "articles.news", "page": "articles.page"}
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    """Yield a search entry for each public news article and each information page."""
     news, pages = articles(request.db, request.now), standing_pages(request.db, request.now)
     for article in news:
         about, text = (

@@ -19,7 +19,6 @@ NOT_FOR_ROBOTS = ("/search", "/choose", "/look-up?", "/sent", "/subscribe", "/za
 
 
 def sitemap(request: PortalRequest) -> Response:
-    """Serve the XML sitemap, without personal pages and those of modules that are off."""
     paths = dict.fromkeys(path.partition("#")[0] for path in _paths(request))
     if not has_commune_portals(request.db):
         del paths[COMMUNES]

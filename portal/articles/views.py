@@ -1,7 +1,4 @@
-"""News, standing pages and their photos.
-
-A standing page is a permanent information page, as opposed to dated news.
-"""
+"""News, standing pages and their photos."""
 
 from starlette.responses import RedirectResponse, Response
 
@@ -27,7 +24,6 @@ PHOTO_HEADERS = {"cache-control": "no-cache", "cross-origin-resource-policy": "c
 
 
 def news(request: PortalRequest) -> Response:
-    """List the public news, of one category if the query names it."""
     every = public.articles(request.db, request.now)
     category, used = request.query.get("category", ""), {article.category for article in every}
     truthy_or_404(category in ("", *CATEGORIES))
@@ -41,7 +37,6 @@ def news(request: PortalRequest) -> Response:
 
 
 def pages(request: PortalRequest) -> Response:
-    """List the standing pages."""
     found = public.standing_pages(request.db, request.now)
     return render_page(request, "articles/pages.html", pages=found)
 

@@ -16,7 +16,6 @@ from portal.receipts.rendering import receipt
 
 
 def start(request: PortalRequest, refusal: UserError | None = None) -> Response:
-    """Show the question form, with the error if a submission was refused."""
     session = open_session(request.db, request.now)
     return render_page(
         request,
@@ -31,7 +30,6 @@ def start(request: PortalRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
-    """Store a question and show its receipt, or show the form again with the error."""
     session, topic = parse_id(request.form.get("session", "")), request.form.get("topic", "")
     try:
         submission = request.portal.intake.submit(

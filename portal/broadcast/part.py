@@ -1,8 +1,4 @@
-"""Serves a player its seat, its HLS playlist and its segments. Nothing here may be cached.
-
-A seat is one of the limited places in the audience. The shelf is the folder in which the hub (the
-hall's server) leaves the segments, with a listing of them. A run is one unbroken broadcast.
-"""
+"""Serves a player its seat, its HLS playlist and its segments. Nothing here may be cached."""
 
 from math import ceil
 from time import monotonic
@@ -25,7 +21,6 @@ _seats: WeakKeyDictionary[Portal, Seats] = WeakKeyDictionary()
 
 
 def seats_of(request: PortalRequest) -> Seats:
-    """Return this portal's seats, creating them on first use."""
     most, pictures = request.settings.broadcast_viewers, request.settings.broadcast_pictures
     return _seats.setdefault(request.portal, Seats(most, pictures))
 

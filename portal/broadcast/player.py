@@ -9,7 +9,6 @@ if TYPE_CHECKING:
 
 
 def shelf_of(request: PortalRequest) -> Shelf:
-    """Return the folder in which the hall's server leaves the broadcast's segments."""
     return Shelf(request.settings.broadcast_dir)
 
 

@@ -1,7 +1,6 @@
 """Limits the audience of the live broadcast.
 
-A seat is one viewer's place, which lasts as long as their player keeps making requests. Its credit
-is the number of segments that it may still fetch at once.
+Its credit is the number of segments that it may still fetch at once.
 """
 
 import secrets
@@ -76,7 +75,6 @@ class Seats:
         return seat is not None and seat.picture
 
     def _vacate(self, now: float) -> None:
-        """Free the seats that have been idle for too long."""
         while self._seats and now - next(iter(self._seats.values())).used > IDLE_SECONDS:
             _, seat = self._seats.popitem(last=False)
             self._taken -= Counter([seat.address])

@@ -1,7 +1,7 @@
 """The folder through which the hub (the hall's server) passes the broadcast to the portal.
 
 The hub writes the segments and a listing of them, which counts for LEASE_SECONDS. The portal
-touches a file to say that somebody is watching. A run is one unbroken broadcast.
+touches a file to say that somebody is watching.
 """
 
 import time
@@ -36,7 +36,6 @@ class Listing(msgspec.Struct, frozen=True):
     written: float = 0
 
     def name(self, mode: str, number: int) -> str:
-        """Return the file name of a segment."""
         return f"{self.run}-{mode}-{number}.ts"
 
     def last(self, most: int) -> range:

@@ -15,7 +15,6 @@ LONGEST_QUERY = 100
 
 
 def page(request: PortalRequest) -> Response:
-    """List the communes' portals, narrowed by the search. Answer 404 if there are none at all."""
     portals = commune_portals(request.db)
     if not portals:
         raise NotFound

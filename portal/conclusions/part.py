@@ -18,7 +18,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
-    """Show a conclusion, in an earlier version if `?version=` names one."""
     key = request.path["key"]
     version = parse_id(request.query.get("version", ""))
     conclusion = or_404(public.conclusion(request.db, key, request.now, version))

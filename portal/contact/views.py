@@ -1,8 +1,4 @@
-"""The choice of how to contact the council, and the forms that go to the clerk's inbox.
-
-A submission is what a citizen sends with one of them. Its track is the kind of submission under
-which it is stored and followed.
-"""
+"""The choice of how to contact the council, and the forms that go to the clerk's inbox."""
 
 from functools import partial
 
@@ -28,7 +24,6 @@ from portal.receipts.rendering import receipt
 
 
 def start(request: PortalRequest) -> Response:
-    """Show the ways of contacting the council that are open at the moment."""
     values = {
         "taking": takes_submissions(request.db),
         "messages": takes_messages(request.db),
@@ -55,7 +50,6 @@ def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> 
 
 
 def send(form_kind: Kind, request: PortalRequest) -> Response:
-    """Store a submission and show its receipt, or show the form again with the error."""
     try:
         kind = _complaint_kind(request) if form_kind == Kind.COMPLAINT else form_kind
         content = _read(request, kind)

@@ -1,8 +1,4 @@
-"""An entry in the portal's search index.
-
-An act is a legal act, such as a resolution, and the library is the office's collection of them. A
-term is the council's term of office. An edition is a published version.
-"""
+"""An entry in the portal's search index."""
 
 from collections.abc import Iterable
 from datetime import date

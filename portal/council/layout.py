@@ -1,7 +1,4 @@
-"""Render a page with the council's header and footer.
-
-The look is the council's name, emblem and contact details as the office has set them.
-"""
+"""Render a page with the council's header and footer."""
 
 from functools import partial
 from typing import NamedTuple

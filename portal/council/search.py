@@ -15,7 +15,6 @@ ABOUT = {"/contact": "home.tell_how", "/data": "council.feeds", "/meetings": "de
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    """Yield a search entry for each fixed page, and one for the council's contact details."""
     for path, label in PAGES.items():
         about = request.t(ABOUT[path]) if path in ABOUT else ""
         yield Entry("section", request.t(label), path, about)

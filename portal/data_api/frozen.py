@@ -35,7 +35,6 @@ class _StoredReport(_StoredHead, frozen=True):
 
 
 def reports(request: PortalRequest, connection: Connection) -> list[ReportHead]:
-    """List the frozen reports, the newest first, of one period if the query names it."""
     query = select(*stored.c[_HEAD], stored.c.at).order_by(stored.c.id.desc())
     if raw_value := request.query.get("period"):
         query = query.where(stored.c.period == str(parse_period(raw_value, request.today)))
@@ -45,23 +44,20 @@ def reports(request: PortalRequest, connection: Connection) -> list[ReportHead]:
 
 
 def report(request: PortalRequest, connection: Connection) -> Report:
-    """Return the report with the path's id, or raise UserError."""
     query = select(stored).filter_by(id=parse_id(request.path["id"]))
     if (found := fetch_first(connection, _StoredReport, query)) is None:
         raise UserError("data_api.not_found")
     frozen = decode_report(found.frozen)
     return Report(
-        **_head(found), is_over=frozen.is_over, lines=[_line(line) for line in frozen.lines]
+        **_head(found), is_over=frozen.is_over, lines=[_row(line) for line in frozen.lines]
     )
 
 
 def _head(head: _StoredHead) -> dict[str, Any]:
-    """Return the fields that a report and its entry in the list share."""
     return {name: getattr(head, name) for name in _HEAD} | {"taken_at": localtime(head.at)}
 
 
-def _line(line: ReportRow) -> ReportLine:
-    """Convert a report's row, which covers one kind of work, to the API's form."""
+def _row(line: ReportRow) -> ReportLine:
     total, before = (figure_of(line.work, count) for count in (line.count, line.year_before))
     bodies = [figure_of(*body) for body in line.bodies.items()]
     owed = None if line.cases is None else [Owed(*debt) for debt in line.debts]

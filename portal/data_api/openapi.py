@@ -36,7 +36,6 @@ _REFUSALS = {
 
 
 def description(portal_url: str) -> dict[str, object]:
-    """Return the whole OpenAPI document, built from `OPERATIONS` and their result types."""
     types = [Problem, *(operation.answer for operation in OPERATIONS)]
     (problem, *answers), schemas = json.schema_components(
         types, ref_template="#/components/schemas/{name}"

@@ -1,8 +1,4 @@
-"""The API's operations for figures and the cases behind them, counted by `office.oversight.centre`.
-
-A work is a kind of work, such as petitions or tasks, and a case is one item of it. A figure is a
-count of cases, such as those received or overdue. The scope is the province, a commune or a body.
-"""
+"""The API's operations for figures and their cases, counted by `office.oversight.centre`."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -48,13 +44,11 @@ class _CaseFacts(Record, frozen=True):
 
 
 def totals(request: PortalRequest, connection: Connection) -> FigureTable:
-    """Return the period's figures for every kind of work."""
     figures, period = _get_figures(request, connection)
     return _table(request, figures, period, figures.totals(period))
 
 
 def grouped(request: PortalRequest, connection: Connection) -> FigureTable:
-    """Return one kind of work's figures by month, body or commune."""
     figures, period = _get_figures(request, connection)
     work = _one_of("work", request.path["work"], Work)
     by = _one_of("by", request.query.get("by") or GROUPS[0], GROUPS)
@@ -67,7 +61,6 @@ def grouped(request: PortalRequest, connection: Connection) -> FigureTable:
 
 
 def cases(request: PortalRequest, connection: Connection) -> CaseList:
-    """Return one page of the cases behind a figure."""
     figures, period = _get_figures(request, connection)
     work = _one_of("work", request.path["work"], Work)
     figure = _one_of("figure", request.query.get("figure") or Category.RECEIVED, _FIGURES)

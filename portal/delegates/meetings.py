@@ -30,7 +30,6 @@ def attended_by(delegate: Delegate, meetings: Iterable[Meeting]) -> list[Meeting
 
 
 def index(request: PortalRequest) -> Response:
-    """List the coming meetings, narrowed to a commune, venue or host if one is typed."""
     raw_value = request.query.get("place", "").strip()[:LONGEST]
     meant = public.communes_meant(request.db, raw_value, request.today)
     rows = [
@@ -48,7 +47,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
-    """Show one meeting, in an earlier published version if the query names one."""
     meeting, newest = _get_meeting(request, requested_version(request)), _get_meeting(request)
     return render_with_helpers(
         request, "delegates/meeting.html", meeting=meeting, newest=newest.version
@@ -56,13 +54,11 @@ def show(request: PortalRequest) -> Response:
 
 
 def calendar(request: PortalRequest) -> Response:
-    """Send one meeting as an iCalendar file."""
     meeting = _get_meeting(request)
     return as_file(request, [meeting], meeting.title)
 
 
 def as_file(request: PortalRequest, meetings: Iterable[Meeting], name: str) -> Response:
-    """Return some meetings as an iCalendar download."""
     content = calendars.meetings(PublicData(request, request.db), name, meetings)
     return file_response(content, f"{name}.ics")
 

@@ -1,8 +1,4 @@
-"""All delegates by group, and what one of them has done.
-
-A term is the council's term of office. Its record has the term's published sessions, with each
-delegate's attendance, votes and speeches.
-"""
+"""All delegates by group, and what one of them has done."""
 
 from starlette.responses import Response
 
@@ -24,7 +20,6 @@ from portal.sessions.delegate_search import search_delegates
 
 
 def index(request: PortalRequest) -> Response:
-    """List the serving delegates by group, first the groups that the visitor's search finds."""
     sessions = published_sessions(request)
     serving = [entry for entry in published_delegates(request) if entry.in_office]
     groups: dict[str, list[Delegate]] = {}
@@ -49,7 +44,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
-    """Show a delegate's attendance, votes, speeches and questions in one term."""
     delegate, every_term = _get_delegate(request), by_term(published_sessions(request))
     terms = terms_of(every_term, record_of(every_term, _term(request)), delegate)
     chosen = request.query.get("term")
@@ -100,7 +94,6 @@ def show(request: PortalRequest) -> Response:
 
 
 def calendar(request: PortalRequest) -> Response:
-    """Send a delegate's coming meetings with voters as an iCalendar file."""
     delegate = _get_delegate(request)
     return as_file(request, attended_by(delegate, upcoming_meetings(request)), delegate.name)
 

@@ -1,7 +1,7 @@
 """Offers the drafts that were put out for comment to the search."""
 
 from office.public.consultations.public import listed
-from office.public.consultations.queries import pieces_of
+from office.public.consultations.queries import fragments_of
 from portal.council.entry import Entry
 from portal.kit.requests import PortalRequest
 
@@ -15,7 +15,7 @@ def entries(request: PortalRequest) -> list[Entry]:
             consultation.title,
             consultation.path,
             about=consultation.drafter,
-            text=" ".join(piece.text for piece in pieces_of(request.db, consultation.id)),
+            text=" ".join(fragment.text for fragment in fragments_of(request.db, consultation.id)),
             day=consultation.opens,
         )
         for consultation in listed(request.db)

@@ -1,9 +1,4 @@
-"""The drafts that are open for comment, their articles, and the form for a comment.
-
-A consultation is one draft resolution that was put out for comment, and a part is one of its
-articles or annexes. The outcome is the resolution as adopted. A part's fate says whether it was
-kept, renumbered, changed or dropped there.
-"""
+"""The drafts that are open for comment, their articles, and the form for a comment."""
 
 from functools import partial
 
@@ -30,7 +25,6 @@ from portal.receipts.rendering import receipt
 
 
 def index(request: PortalRequest) -> Response:
-    """List the drafts that still take comments, and a page of the past ones."""
     listed = public.listed(request.db)
     current = [entry for entry in listed[::-1] if entry.closes >= request.today]
     past = Paged(request, [entry for entry in listed if entry.closes < request.today])
@@ -38,7 +32,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def draft(request: PortalRequest) -> Response:
-    """Show a draft's parts with their numbers of comments, and the outcome if there is one."""
     consultation = _get_consultation(request)
     parts = queries.parts_of(request.db, consultation.id)
     outcome = Outcomes(request.db, request.now).of(consultation)
@@ -60,7 +53,6 @@ def draft(request: PortalRequest) -> Response:
 
 
 def article(request: PortalRequest) -> Response:
-    """Show one part of a draft with its comments, and what became of it."""
     consultation = _get_consultation(request)
     parts = queries.parts_of(request.db, consultation.id)
     part = or_404(queries.by_key(parts).get(request.path["part"]))
@@ -73,7 +65,6 @@ def article(request: PortalRequest) -> Response:
 
 
 def form(request: PortalRequest, refusal: UserError | None = None) -> Response:
-    """Show the form for a comment on one part, with the error if a submission was refused."""
     consultation, part = _get_part(request)
     values = {
         "it": consultation,
@@ -86,7 +77,6 @@ def form(request: PortalRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
-    """Store a comment and show its receipt, or show the form again with the error."""
     consultation, part = _get_part(request)
     named = "yes" if request.form.get("named") else ""
     record = partial(comments.receive, consultation=consultation.id, part=part.key)
@@ -101,7 +91,6 @@ def send(request: PortalRequest) -> Response:
 
 
 def summary(kind: str, request: PortalRequest) -> Response:
-    """Send the published summary of comments as a PDF or a Word file."""
     files = or_404(queries.summary_of(request.db, _get_consultation(request)))
     digest = files.source if kind == "pdf" else files.docx
     assert digest is not None  # both files are stored when the summary is published

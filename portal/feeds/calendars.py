@@ -20,7 +20,6 @@ if TYPE_CHECKING:
 
 
 def sittings(public: PublicData) -> bytes:
-    """Return the calendar of all published sessions' sittings."""
     events = (
         appointment for session in public.sessions for appointment in _sittings(public, session)
     )
@@ -28,7 +27,6 @@ def sittings(public: PublicData) -> bytes:
 
 
 def meetings(public: PublicData, title: str, some: Iterable[Meeting]) -> bytes:
-    """Return a calendar of these meetings with voters."""
     return _calendar(public, title, (_meeting(public, meeting) for meeting in some))
 
 

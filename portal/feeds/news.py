@@ -1,7 +1,4 @@
-"""The entries of each feed.
-
-A promise is a commitment that a body has made to the council. A case is a citizen's report.
-"""
+"""The entries of each feed."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -56,7 +53,6 @@ def overdue(public: PublicData) -> Iterator[News]:
 
 
 def of_place(public: PublicData, place: Place) -> Iterator[News]:
-    """Yield the promises, meetings, petitions and cases that concern one commune."""
     language = public.request.language
     for promise in public.promises:
         if place.among(*promise.places):

@@ -21,19 +21,16 @@ def _feed(path: str, title: str, page: str, read: Callable[[PublicData], Iterabl
 
 
 def _meetings(public: PublicData) -> bytes:
-    """Return the calendar of all meetings with voters."""
     return calendars.meetings(public, public.request.t("feeds.meetings"), public.meetings)
 
 
 def _place_news(public: PublicData) -> bytes:
-    """Return the Atom feed of the commune in the path."""
     place = Place(public)
     title = public.request.t("feeds.place", place=place.commune.title)
     return as_feed(public, title, "/", news.of_place(public, place))
 
 
 def _place_meetings(public: PublicData) -> bytes:
-    """Return the calendar of meetings with voters in the commune in the path."""
     place = Place(public)
     title = f"{public.request.t('feeds.meetings')}, {place.commune.title}"
     meetings = (meeting for meeting in public.meetings if place.among(meeting.place))

@@ -1,9 +1,4 @@
-"""Puts the exact matches and the ranked passages of a search into one list.
-
-The question is what the visitor typed. An entry is something that the search can find, and its
-terms are its indexed words. An exact match has all the words; a ranked one is only scored against
-them. An act is a legal act, and a provision is a passage of it with its legal status.
-"""
+"""Puts the exact matches and the ranked passages of a search into one list."""
 
 from collections import Counter
 from itertools import pairwise, takewhile

@@ -13,7 +13,6 @@ PATH = "/feeds/search/{words}.atom"  # a feed's id is its path, so the words sta
 
 
 def path_of(query: Query) -> str:
-    """Return a search's feed path, with `_` between phrases and `-` within them."""
     return PATH.format(words="_".join(quote(phrase.replace(" ", "-")) for phrase in query.phrases))
 
 

@@ -1,8 +1,7 @@
 """The search index of everything public, held in memory.
 
-An entry is something that the search can find. Its search terms are its words without case and
-diacritics; its `term` is the council's term of office. A part is a subpackage of the portal, which
-offers entries in its `search.py`.
+Its search terms are its words without case and diacritics; its `term` is the council's term of
+office.
 """
 
 import re

@@ -1,9 +1,4 @@
-"""Ranks what is public against a question: passages of acts, pages of papers, other entries.
-
-The question is what the visitor typed. An entry is something that the search can find, and its
-terms are its indexed words. An act is a legal act, the library is the office's collection of their
-texts, and a paper is a published document of a session.
-"""
+"""Ranks what is public against a question: passages of acts, pages of papers, other entries."""
 
 from collections.abc import Iterator
 from functools import lru_cache
@@ -58,7 +53,6 @@ class Ranking:
         self._scorer = Scorer.among(normalize_question(question), sample)
 
     def acts(self, *, meaning: bool) -> Iterator[Match]:
-        """Yield the matching passages of acts in the library; with `meaning` also similar ones."""
         acts = {entry.act: entry for entry in self._indexed if entry.in_library}
         settings = self._request.settings if meaning else None
         with self._request.office.connect() as connection:
@@ -69,7 +63,6 @@ class Ranking:
                 yield self._quoted(match) if acts[passage.act].parts else match
 
     def pages(self) -> Iterator[Match]:
-        """Yield the matching pages of published documents."""
         request = self._request
         papers = {entry.path: entry for entry in self._indexed if entry.kind == "document"}
         if not papers:
@@ -110,7 +103,6 @@ class Ranking:
         return nlargest(MAX_CANDIDATES, filter(scores.get, scores), scores.__getitem__)
 
     def _match(self, entry: Entry) -> Iterator[Match]:
-        """Yield an entry's match if it fits the question."""
         terms = self._indexed.get(entry) or _cached_terms(
             entry.title, f"{entry.about} {entry.text}"
         )

@@ -1,8 +1,6 @@
 """What a reporter can do with their case's key.
 
-A case is a problem that a citizen (its reporter) has reported, and the key is the secret that
-proves who they are. It is posted, so that it stands in no address and no cache. Only the first
-reporter `decides` whether the case is solved; others have only joined it.
+It is posted, so that it stands in no address and no cache.
 """
 
 from collections.abc import Callable
@@ -63,7 +61,6 @@ def act(request: PortalRequest) -> Response:
 
 
 def _add(request: PortalRequest, reporter: Reporter, key: str) -> Response:
-    """Add the reporter's further words and photos to their case."""
     case_id = reporter.feedback
     try:
         request.limit("acting", ACTS_AN_HOUR)
@@ -131,7 +128,6 @@ def _reply(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
 
 
 def _confirm(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
-    """Record that the reporter considers the case solved."""
     if case.verdict == Verdict.SOLVED:
         return False
     if _is_about_first_answer(form, case):
@@ -141,7 +137,6 @@ def _confirm(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
 
 
 def _object(tx: Change, form: dict[str, str], case: FeedbackCase) -> bool:
-    """Record that the reporter considers the case unsolved, and why."""
     if case.verdict == Verdict.UNSOLVED or _is_about_first_answer(form, case):
         return False
     answers.object_to(tx, case.id, _read_ground(form), form.get("words", "").strip())

@@ -11,12 +11,10 @@ from portal.kit.requests import PortalRequest
 
 
 def page(request: PortalRequest) -> Response:
-    """Show the look-up form, or look up the code in the query."""
     return find(request) if request.query.get("code") else draw(request, "look_up", typed="")
 
 
 def find(request: PortalRequest) -> Response:
-    """Open the report of the typed code or link, or show the form again with the error."""
     raw_value = (request.form or request.query).get("code", "")[:500]
     try:
         return open_case(request, raw_value)

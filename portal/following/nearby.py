@@ -1,7 +1,4 @@
-"""The public reports of the last 30 days around a position or in a commune.
-
-A case is a problem that a citizen has reported, and its mark is the status shown for it.
-"""
+"""The public reports of the last 30 days around a position or in a commune."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -32,7 +29,6 @@ _GROUP = {Mark.CONFIRMED: "done", Mark.PROVEN: "done", Mark.OVERDUE: "late"}
 
 
 def page(request: PortalRequest) -> Response:
-    """List the recent public cases around a position or in a commune, with their counts."""
     at, only = point_in(request.query), request.query.get("only", "")
     only = only if only in GROUPS else ""
     start = parse_id(request.query.get("from", ""))
@@ -84,7 +80,6 @@ def to_join(request: PortalRequest) -> Response:
 
 
 def _find_cases(request: PortalRequest, at: Point | None, commune: int | None) -> Found:
-    """Return the recent public cases around a position, with their distance, or in a commune."""
     if at:
         return public_near(request.db, at, request.today, within=AROUND_METRES)
     recent = cases.c.received_on >= request.today - store.NEAR_DAYS

@@ -1,9 +1,4 @@
-"""Renders a case. Its templates get only what `office.casework.feedback.public` makes public.
-
-A case is a problem that a citizen (its reporter) has reported. Its code is public; the reporter's
-key is secret. Only the first reporter `decides` whether it is solved. A pass is a signed,
-short-lived token in a photo's address, which shows it before the case is public.
-"""
+"""Renders a case. Its templates get only what `office.casework.feedback.public` makes public."""
 
 from datetime import date, datetime
 
@@ -34,7 +29,6 @@ from portal.kit.requests import PortalRequest
 
 
 def get_case(connection: Connection, raw_value: str) -> FeedbackCase:
-    """Return the case of a typed code or link, or raise `UserError`."""
     code = code_of(raw_value)
     if case := store.find_by_code(connection, code):
         return case
@@ -49,8 +43,6 @@ def may_judge(case: FeedbackCase) -> bool:
 def draw(
     request: PortalRequest, name: str, error: UserError | None = None, **values: object
 ) -> Response:
-    """Render one of this part's templates, with the status that an error calls for."""
-
     def day(value: date) -> str:
         return f"{value.day}/{value.month}" + (
             "" if value.year == request.today.year else f"/{value.year}"
@@ -75,7 +67,6 @@ def case_page(
     reporter: Reporter | None = None,
     **more: object,
 ) -> Response:
-    """Render a case as the public, its reporter or a previewing clerk may see it."""
     reader = receipts.reader_of_report(request.db, request.settings, reporter)
     case = receipts.checked_case(reader, public_case(request.db, stored, request.today, viewer))
     story = receipts.checked_events(reader, public_history(request.db, stored, viewer))

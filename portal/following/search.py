@@ -1,9 +1,6 @@
 """Offers the public reports to the search.
 
 They are too many to read again every few seconds, so their index follows the change log.
-
-A report is stored as a case. Its terms are its words as the search compares them. A redaction is an
-erasure of personal data from a row and from the log.
 """
 
 from collections.abc import Collection, Iterator
@@ -41,8 +38,6 @@ _POSITION = select(
 
 
 class ReportIndex:
-    """Every public report with its terms, in Vietnamese for readers of both languages."""
-
     def __init__(self) -> None:
         self._lock = Lock()
         self._position: tuple[int, int] | None = None  # the last change and the last redaction
@@ -76,7 +71,6 @@ class ReportIndex:
 
 
 def _day(row: tuple[Entry, str]) -> tuple[date | None, str]:
-    """Return a report's sort key: its day, and then its path."""
     return row[0].day, row[0].path
 
 

@@ -1,8 +1,4 @@
-"""The public page and photos of a citizen's report (a case), and the clerk's preview of it.
-
-A pass is a signed, short-lived token that shows a case to its reporter or a clerk before it is
-public.
-"""
+"""The public page and photos of a citizen's report (a case), and the clerk's preview of it."""
 
 from msgspec.structs import replace
 from starlette.responses import RedirectResponse, Response

@@ -69,7 +69,6 @@ class PortalApp:
         self.streams = Streams(portal.heard, portal.settings.portal_live_pages, self._headers)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Answer one HTTP request: with a stream of events, from the cache, or from its page."""
         headers = dict(scope["headers"])
         preferences = read_preferences(headers.get(b"cookie", b""), self._portal.settings.language)
         key = CacheKey(scope["path"], scope["query_string"], *preferences)
@@ -146,7 +145,6 @@ class PortalApp:
             return self._finalize(error_response(portal_request, error), page)
 
     def _match(self, request: Request) -> Page | None:
-        """Return the page for the request's path and store its path parameters, or return None."""
         for pattern, page in self._pages:
             if match := pattern.fullmatch(request.scope["path"]):
                 request.scope["path_params"] = match.groupdict()

@@ -1,7 +1,6 @@
 """Hold the hub's latest bulletin about the sitting.
 
-The hub is the server that runs the sitting in the hall. A bulletin is the complete status that it
-sends to the portal. It is stale once the hub has been silent for `SILENT_SECONDS`.
+It is stale once the hub has been silent for `SILENT_SECONDS`.
 """
 
 from collections.abc import Callable
@@ -41,7 +40,6 @@ class BulletinStore:
         self.changes = 0
 
     def take(self, bulletin: Bulletin) -> None:
-        """Store a bulletin that has just arrived."""
         previous = self.last
         continues = previous.bulletin.session == bulletin.session and not previous.stale
         captions = _update_captions(previous.captions if continues else (), bulletin)
@@ -53,7 +51,6 @@ class BulletinStore:
         self._last = bulletin, (), self._clock() - max(age, SILENT_SECONDS)
 
     def fresh(self) -> Bulletin | None:
-        """Return the last bulletin, or None if the hub has been silent for too long."""
         last = self.last
         return None if last.stale else last.bulletin
 

@@ -54,7 +54,6 @@ class EncodedResponse(Struct, frozen=True, gc=False):
 
 
 def encode_response(response: Response) -> EncodedResponse:
-    """Prepare a response for sending: add its ETag, and gzip it if that is worthwhile."""
     body = bytes(response.body)
     content_type = response.headers.get("content-type", "")
     compressible = len(body) > MIN_GZIP_BYTES and any(

@@ -1,8 +1,6 @@
 """Accept what citizens send: check rate limits and proof of work, store files, and commit.
 
-A report is about a problem on site; it opens a case, or joins somebody else's. A submission is
-anything else, such as a petition, and its track is its kind. The key is a random value that
-identifies one form, so that a repeat is stored once. Sealed means encrypted.
+The key is a random value that identifies one form, so that a repeat is stored once.
 """
 
 import io
@@ -113,7 +111,6 @@ class Intake:
     def join(
         self, request: PortalRequest, case: int, report: Report, photos: Sequence[bytes] = ()
     ) -> FeedbackCase:
-        """Add a report to an existing case."""
         return self._existing_case(report.key, None) or self._accept(
             request, report, photos, case, ()
         )
@@ -205,7 +202,6 @@ class Intake:
     def _take_back(
         self, request: PortalRequest, rules: LimitRules, sealed: Sequence[SealedFile]
     ) -> None:
-        """Refund the rate limits and delete the files of a form that stored nothing."""
         for rule in rules:
             request.portal.limits.give_back(*rule)
         if sealed:
@@ -276,18 +272,15 @@ class Intake:
         return tuple(dict.fromkeys(file_facts.digest for file_facts in facts))
 
     def _receive(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
-        """Open a case for each report of a group, in one logged change."""
         with _change_for(connection, group) as tx:
             return intake.receive_all(tx, self.seal, [pending.report for pending in group])
 
     def _join(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
-        """Add each report of a group to the case that it names, in one logged change."""
         with _change_for(connection, group) as tx:
             return [intake.join(tx, self.seal, pending.case, pending.report) for pending in group]
 
     @cached_property
     def seal(self) -> Key:
-        """The key that encrypts the reporters' personal data."""
         return identity.key_of(self._settings)
 
 

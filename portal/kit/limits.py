@@ -19,7 +19,6 @@ class RateLimits:
             raise UserError("kit.too_many")
 
     def give_back(self, name: str, per_hour: int, client: str) -> None:
-        """Take back one counted request."""
         self._limits[name, per_hour].refund(client)
 
     def are_clear(self, now: int) -> bool:

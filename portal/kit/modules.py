@@ -1,7 +1,4 @@
-"""Give each request the council's profile, and hide the pages of modules that are off.
-
-A module is a group of features that a council can switch off in its profile.
-"""
+"""Give each request the council's profile, and hide the pages of modules that are off."""
 
 from collections.abc import Callable
 from threading import Lock

@@ -71,7 +71,6 @@ def error_response(request: PortalRequest, error: UserError) -> Response:
 
 @cache
 def templates() -> Environment:
-    """Return the Jinja environment, in which a template's name begins with its package's."""
     parts = {name: FileSystemLoader(folder) for name, folder in part_folders("templates").items()}
     shared = PackageLoader(library.__name__)  # for the badge of force
     env = create_environment(PrefixLoader({**parts, "library": shared}))

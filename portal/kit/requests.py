@@ -49,7 +49,6 @@ class PortalRequest(Struct, frozen=True, kw_only=True):
 
     @property
     def db(self) -> Connection:
-        """The request's connection for reading the office's database."""
         return reader_of(self.portal.office)
 
     @property

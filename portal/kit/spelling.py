@@ -2,8 +2,6 @@
 
 The office's search rules already handle accents, tone placement and NFD. This module normalises
 both terms and query on top of them, so the office's stored index needs no change.
-
-A text's terms are its words as the index stores them. A question is a parsed search.
 """
 
 import re
@@ -62,15 +60,14 @@ class Search:
 
     def marked(self, text: str) -> list[Piece]:
         """Highlight matches. "HĐND" matches "hội đồng nhân dân" only as a whole phrase."""
-        pieces = rules.highlight(self._highlight_query, text)
-        return [(words, hit and self._matches_query(words)) for words, hit in pieces]
+        fragments = rules.highlight(self._highlight_query, text)
+        return [(words, hit and self._matches_query(words)) for words, hit in fragments]
 
     def snippet(self, text: str) -> str:
-        """Return an excerpt of a text around its best match."""
         return rules.snippet(self._highlight_query, text)
 
     def _matches_query(self, words: str) -> bool:
-        """Return whether a highlighted piece has a whole word or abbreviation of the query."""
+        """Return whether a highlighted fragment has a whole word or abbreviation of the query."""
         return any(f" {word} " in _normalized_words(words) for word in self._query_words)
 
 

@@ -22,7 +22,6 @@ CSS_BUNDLES = {
 
 
 def part_folders(name: str) -> dict[str, Path]:
-    """Return each part's subfolder of this name, by part."""
     return {path.parent.name: path for path in sorted(ROOT.glob(f"*/{name}"))}
 
 

@@ -1,7 +1,6 @@
 """Update open pages with server-sent events, rendered and encoded once for all clients.
 
-A region is a piece of a page's HTML, named by its element's id. A bulletin is the sitting's status
-as the hall's server (the hub) sends it.
+A region is a piece of a page's HTML, named by its element's id.
 """
 
 import asyncio
@@ -138,7 +137,6 @@ class Streams:
             channel.task.cancel()
 
     async def serve(self, channel: Channel, receive: Receive, send: Send) -> None:
-        """Stream a channel to one client until it leaves or its lifetime ends."""
         await send({"type": "http.response.start", "status": 200, "headers": self._headers})
         tasks = (
             asyncio.create_task(channel.follow(send)),
@@ -156,7 +154,6 @@ class Streams:
 
 
 async def _render_regions(render: Render) -> dict[str, str]:
-    """Render a page's regions and return their HTML by id. Raise UserError if that fails."""
     response = await asyncio.wait_for(render(), RENDER_TIMEOUT_SECONDS)
     if response.status_code != 200:
         raise UserError("kit.busy")

@@ -1,7 +1,4 @@
-"""The live page of the sitting, and the updates for it and for the band on the home page.
-
-A region is a piece of either that changes, such as the speaker or the last result.
-"""
+"""The live page of the sitting, and the updates for it and for the band on the home page."""
 
 from functools import partial
 

@@ -1,8 +1,8 @@
 """Decides what of the hub's bulletin is public just now. Templates get nothing else.
 
-The hub is the server that runs the sitting, and its bulletin is the sitting's current status. The
-business is what is going on: the item, the speaker, the vote and the results. `standing` is open,
-suspended, closed (to the public) or none. `under` lists the agenda items that something belongs to.
+The business is what is going on: the item, the speaker, the vote and the results. `standing` is
+open, suspended, closed (to the public) or none. `under` lists the agenda items that something
+belongs to.
 """
 
 from msgspec import Struct
@@ -43,7 +43,6 @@ class LiveView(Struct, frozen=True):
 
     @property
     def result(self) -> Declared | None:
-        """The latest declared result, or None."""
         return self.business.results[0] if self.business and self.business.results else None
 
     @property

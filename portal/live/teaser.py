@@ -7,7 +7,6 @@ from portal.live.regions import BAND, regions
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
-    """Return the band's values, or {} if no sitting is under way."""
     shown = get_live_view(request)
     if not shown.under_way:
         return {}

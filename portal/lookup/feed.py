@@ -13,7 +13,6 @@ from portal.opendata.published import PublicData
 
 
 def feed(public: PublicData) -> bytes:
-    """Return the feed of the petition in the path. Each entry's id is a hash of its event."""
     request, key = public.request, public.request.path["key"]
     progress = truthy_or_404(course(public.connection, key, request.now))
     promised, news = [promise for promise in public.promises if key in promise.petitions], []

@@ -1,8 +1,4 @@
-"""What has happened to a petition, day by day.
-
-`course` is the published petition with its current progress. A proof is a file of evidence that
-comes with an answer.
-"""
+"""What has happened to a petition, day by day."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -26,7 +22,6 @@ class Event(NamedTuple):
 def events_of(
     request: PortalRequest, course: PetitionProgress, promised: Sequence[PublishedPromise]
 ) -> list[Event]:
-    """Return all that has happened to a petition, the oldest first."""
     results = [*_raised(request, course), *_answered(request, course)]
     for promise in promised:
         text = request.t("lookup.promised", body=promise.body)
@@ -38,7 +33,6 @@ def events_of(
 
 
 def _raised(request: PortalRequest, course: PetitionProgress) -> Iterator[Event]:
-    """Yield when and where a petition was raised, and when it was sent to a body."""
     for origin in course.petition.origins:
         key = "lookup.raised" if origin.code == course.petition.key else "lookup.raised_too"
         yield Event(origin.received, _with_aside(request.t(key, code=origin.code), origin.place))

@@ -1,8 +1,4 @@
-"""The look-up of any tracking code, and the pages of a voter's petition.
-
-A letter is a citizen's complaint or denunciation, a submission is something sent through the
-portal, and a case is a reported problem on site. A petition's course is its current progress.
-"""
+"""The look-up of any tracking code, and the pages of a voter's petition."""
 
 from starlette.responses import RedirectResponse, Response
 
@@ -61,7 +57,6 @@ def _look_up(request: PortalRequest, raw_value: str) -> Response:
 
 
 def _petitions(request: PortalRequest, raw_value: str, number: int) -> Response:
-    """Redirect to the petition with a number, or list the parts that it was split into."""
     petitions = public.under_number(request.db, number, request.now)
     if not petitions:
         raise UserError("lookup.no_petition", code=code_of(number))
@@ -95,7 +90,6 @@ def _front(
     parts: list[public.PublishedPetition],
     refusal: UserError | None = None,
 ) -> Response:
-    """Render the look-up form, with an error or the parts of a split petition."""
     status = 200 if not refusal else 404 if refusal.reason in UNKNOWN else status_of(refusal)
     return render_page(
         request, "lookup/front.html", status, typed=raw_value, split=parts, refusal=refusal
@@ -103,7 +97,6 @@ def _front(
 
 
 def index(request: PortalRequest) -> Response:
-    """List the public petitions, of one place if the query names it."""
     petitions = public.petitions(request.db, request.now)
     places = sorted(
         {origin.place for entry in petitions for origin in entry.origins} - {""}, key=normalize_text
@@ -120,7 +113,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def petition(request: PortalRequest, template: str = "lookup/petition.html") -> Response:
-    """Show a petition with its history, and the questions and promises that it led to."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     if not (course := public.course(request.db, key, now, version)):
         raise NotFound

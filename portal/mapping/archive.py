@@ -16,7 +16,6 @@ _copying = Lock()
 
 
 def path_of(settings: Settings, digest: str) -> Path:
-    """Return the local path of the archive with this digest."""
     store = open_store(settings)
     with store_errors():
         if isinstance(store, FolderStore):

@@ -1,7 +1,4 @@
-"""Serves the map: what `map.js` must load, the inset, and the archive by ranges.
-
-The inset is the small drawing of Vietnam's archipelagos. The archive is the file of map tiles.
-"""
+"""Serves the map: what `map.js` must load, the inset, and the archive by ranges."""
 
 from starlette.responses import FileResponse, JSONResponse, Response
 
@@ -23,7 +20,6 @@ WORDS = ("title", "title_to_choose", "islands", "closer", "farther")
 
 
 def setup(request: PortalRequest) -> Response:
-    """Return as JSON the scripts, style and words that `map.js` needs."""
     source = _source(request)
     facts = source.facts
     about: dict[str, object] = {
@@ -39,7 +35,6 @@ def setup(request: PortalRequest) -> Response:
 
 
 def islands(_: PortalRequest) -> Response:
-    """Serve the inset as SVG."""
     frame = f'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {INSET_WIDTH} {INSET_HEIGHT}"'
     drawn = f'<svg {frame} font-family="sans-serif">{inset()}</svg>'
     return Response(drawn, media_type="image/svg+xml")
@@ -56,7 +51,6 @@ def archive(request: PortalRequest) -> Response:
 
 
 def _source(request: PortalRequest) -> MapSource:
-    """Return the stored description of the tile archive, or raise NotFound if there is none."""
     source = source_of(request.db, TILES)
     return or_404(source)
 

@@ -1,7 +1,4 @@
-"""A MapLibre style for whatever layers an archive has. It names no glyphs, sprites or hosts.
-
-The archive is a file of map tiles. A layer's role is what its name suggests that it shows.
-"""
+"""A MapLibre style for whatever layers an archive has. It names no glyphs, sprites or hosts."""
 
 import re
 from collections.abc import Iterator
@@ -75,7 +72,6 @@ def _layers(role: str) -> Iterator[tuple[int, Json]]:
 
 
 def _only(shape: str) -> list[Any]:
-    """Return the filter for one kind of geometry."""
     return ["match", ["geometry-type"], [shape, f"Multi{shape}"], True, False]
 
 
@@ -103,7 +99,6 @@ def _label(shape: str, words: list[Any], size: int) -> Json:
 
 
 def _islands() -> Json:
-    """Return a GeoJSON source with each archipelago's name at its centre."""
     features = [
         {
             "type": "Feature",

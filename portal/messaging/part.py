@@ -10,7 +10,6 @@ from portal.kit.requests import PortalRequest
 
 
 def message(request: PortalRequest) -> Response:
-    """Show the page of a message's link, and stop further messages if its form asks for that."""
     token = request.path["token"]
     opened = open_message(request.office, token, {}, on_portal=True)
     if opened.path.startswith(f"{SUBSCRIBE}/"):  # its own button also erases the subscriptions

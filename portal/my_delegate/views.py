@@ -17,7 +17,6 @@ from portal.sessions.texts import FOR_TEMPLATES
 
 
 def start(request: PortalRequest) -> Response:
-    """Show the form for the chosen delegate, or else help to choose one."""
     takes = queries.takes_messages(request.db)
     delegates = queries.reachable(request.db, request.now) if takes else []
     if any(delegate.key == request.query.get("to") for delegate in delegates):
@@ -33,7 +32,6 @@ def start(request: PortalRequest) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
-    """Store a message to a delegate and show its receipt, or show the form again with the error."""
     key = request.form.get("to", "")
     try:
         if not queries.takes_messages(request.db):
@@ -52,7 +50,6 @@ def send(request: PortalRequest) -> Response:
 
 
 def _form(request: PortalRequest, key: str, refusal: UserError | None = None) -> Response:
-    """Show the form for writing to the delegate with this key, with the error if there is one."""
     delegates = {it.key: it for it in queries.reachable(request.db, request.now)}
     # Whoever is told to choose another delegate can do so without typing again.
     choose_again = refusal and refusal.reason == "delegate_messages.full"

@@ -73,7 +73,6 @@ def _response(form: str, root: str, content: object, status: int) -> Response:
 
 
 def _element(name: str, value: object) -> str:
-    """Return a value as an XML element, with its dictionaries and lists as children."""
     if isinstance(value, str):  # a page has 15,000 of them, and few need a change
         inner = _NOT_IN_XML.sub("", escape(value)) if _SPECIAL.search(value) else value
     elif isinstance(value, dict):

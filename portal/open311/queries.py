@@ -63,7 +63,6 @@ def _asks(request: PortalRequest, names: tuple[str, str]) -> bool:
 
 
 def _conditions(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
-    """Yield the conditions for the arguments `service_code` and `status`."""
     if kinds := _listed(request, "service_code"):
         yield cases.c.kind.in_([require_kind(kind) for kind in kinds])
     states = {value.lower() for value in _listed(request, "status")}

@@ -1,7 +1,6 @@
 """Citizens' reports (cases) as Open311 service requests.
 
-Everything shown comes from `office.casework.feedback.public`. A case's mark is its displayed status, and its
-main case is the one that it was merged into.
+Everything shown comes from `office.casework.feedback.public`.
 """
 
 from collections.abc import Iterator, Sequence
@@ -24,7 +23,6 @@ LONGEST = 4000  # characters of a description, by the standard
 
 
 def requests(request: PortalRequest) -> object:
-    """Return the service requests that match the query."""
     return _service_requests(request, fetch_all(request.db, FeedbackCase, build_query(request)))
 
 
@@ -49,7 +47,6 @@ def _get_case(request: PortalRequest) -> FeedbackCase:
 
 
 def _service_requests(request: PortalRequest, cases: Sequence[FeedbackCase]) -> object:
-    """Convert cases to the standard's fields, with only what is public."""
     mains = {case.code: main_case(request.db, case).code for case in cases if case.same_as}
     shown = public_cases(request.db, cases, request.today)
     origin = request.settings.portal_url
@@ -62,7 +59,6 @@ def _service_requests(request: PortalRequest, cases: Sequence[FeedbackCase]) -> 
 
 
 def _what(request: PortalRequest, case: PublicCase, main: str, origin: str) -> dict[str, object]:
-    """Return the fields that say what was reported and how it stands."""
     texts = dict.fromkeys(filter(None, (case.title, case.text)))
     return {
         "service_request_id": case.code,
@@ -90,7 +86,6 @@ def _when(case: PublicCase) -> dict[str, object]:
 
 
 def _where(case: PublicCase, origin: str) -> dict[str, object]:
-    """Return the fields with a request's address, position and first photo."""
     page = f"{origin}/feedback/{case.code}"
     return {
         "address": ", ".join(filter(None, (case.village, case.place))) or None,

@@ -11,7 +11,6 @@ CHANGESET = "2026-12-26T00:00:00Z"  # change it with what discovery says
 
 
 def discovery(request: PortalRequest) -> object:
-    """Return the standard's discovery document, which describes this endpoint."""
     endpoint = {
         "specification": "http://wiki.open311.org/GeoReport_v2",
         "url": f"{request.settings.portal_url}{PATH}",
@@ -28,7 +27,6 @@ def discovery(request: PortalRequest) -> object:
 
 
 def services(request: PortalRequest) -> object:
-    """Return one service for each kind of report."""
     return [
         {
             "service_code": kind,

@@ -27,7 +27,6 @@ LONGEST_LINE = 900
 
 
 def send(request: PortalRequest) -> object:
-    """Open a case for the posted service request, and return its id as the standard does."""
     limits = _limits(request)
     report = _report(request, limits[0][2] if limits else address_key(request.address))
     case = request.portal.intake.report(request, report, request.photos, limits)

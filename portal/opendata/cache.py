@@ -18,7 +18,7 @@ from portal.opendata.published import PublicData, open_public_data
 AN_HOUR = 600  # downloads from one address
 FRESH = 60 * SECOND  # progress and deadlines move without a new edition
 WAIT_SECONDS = 5
-PIECE = 1 << 16
+CHUNK_SIZE = 1 << 16
 
 
 class FileCache:
@@ -63,6 +63,6 @@ def download(path: str, write: Write, request: PortalRequest) -> Response:
     headers = {name.decode(): value.decode() for name, value in lines} | {
         "cache-control": "no-cache"
     }
-    # In pieces, a slow line holds no copy of the file.
-    pieces = (body[at : at + PIECE] for at in range(0, len(body), PIECE))
-    return StreamingResponse(pieces, status, headers)
+    # In chunks, a slow connection holds no copy of the file.
+    chunks = (body[at : at + CHUNK_SIZE] for at in range(0, len(body), CHUNK_SIZE))
+    return StreamingResponse(chunks, status, headers)

@@ -41,7 +41,6 @@ class Catalogue:
         self._catalogue()
 
     def _catalogue(self) -> None:
-        """Add the catalogue's own node, with the datasets that are switched on."""
         themes = self._term("data-theme", SKOS.ConceptScheme)
         properties: Properties = {
             DCTERMS.title: self._words("opendata.catalogue_title"),
@@ -54,7 +53,6 @@ class Catalogue:
         self._add(self._node(self._url("/data#catalogue"), DCAT.Catalog), self._shared | properties)
 
     def _dataset(self, name: str) -> URIRef:
-        """Add a dataset with its files to the graph, and return its node."""
         dataset = self._node(self._url(f"/data#{name}"), DCAT.Dataset)
         theme = self._term("data-theme/GOVE", SKOS.Concept)
         properties: Properties = {
@@ -72,7 +70,6 @@ class Catalogue:
         return self._add(dataset, self._shared | properties)
 
     def _distribution(self, dataset: str, download: Download) -> URIRef:
-        """Add one downloadable file of a dataset to the graph, and return its node."""
         url, kind = self._node(self._url(download.path), RDFS.Resource), ending(download.path)
         properties: Properties = {
             DCTERMS.title: Literal(f"{download.path.rpartition('/')[2]} ({download.format})"),
@@ -96,7 +93,6 @@ class Catalogue:
         return self._add(self._node(self._url("/#contact"), VCARD.Kind), properties)
 
     def _words(self, key: str) -> list[Literal]:
-        """Return a text of the catalogue in every language."""
         return [
             Literal(text(language, key, council=self._council), language) for language in LANGUAGES
         ]
@@ -106,11 +102,9 @@ class Catalogue:
         return self._node(f"{AUTHORITY}/{name}", kind)
 
     def _node(self, url: str, kind: URIRef) -> URIRef:
-        """Add a resource of a class to the graph, and return it."""
         return self._add(URIRef(url), {RDF.type: kind})
 
     def _add(self, subject: URIRef, properties: Properties) -> URIRef:
-        """Add a subject's properties to the graph, and return the subject."""
         for predicate, values in properties.items():
             for value in values if isinstance(values, list) else [values]:
                 self.graph.add((subject, predicate, value))
@@ -118,5 +112,4 @@ class Catalogue:
 
 
 def catalogue(syntax: str, public: PublicData) -> bytes:
-    """Return the catalogue in one of rdflib's formats, such as `turtle`."""
     return Catalogue(public).graph.serialize(format=syntax, encoding="utf-8")

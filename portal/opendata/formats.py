@@ -33,7 +33,6 @@ def ending(path: str) -> str:
 
 
 def answer(path: str, content: bytes) -> Response:
-    """Return a file's response, with the media type of its path's ending."""
     return Response(content, media_type=TYPES[ending(path)])
 
 

@@ -1,8 +1,4 @@
-"""Resolutions, promises, petitions and feedback as records. The constants are columns of CSV.
-
-A record is a dictionary for the open data files. A promise is a commitment that a body has made to
-the council. Feedback is citizens' reports of problems on site, each of which is a case.
-"""
+"""Resolutions, promises, petitions and feedback as records. The constants are columns of CSV."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -30,7 +26,6 @@ CASE = "code kind title place body state mark received_on first_due due done_on 
 
 
 def resolution(public: PublicData, published: PublishedResolution) -> DataRecord:
-    """Return a resolution's record, with its articles as issued, related acts and tasks."""
     issued = published.official or next(iter(published.texts), None)
     articles = _by_article(issued.blocks)[1:] if issued else []
     return public.record(published, f"{_RESOLUTION} kind issuer") | {
@@ -91,7 +86,6 @@ def promises(public: PublicData) -> Iterator[DataRecord]:
 
 
 def petitions(public: PublicData) -> Iterator[DataRecord]:
-    """Yield each published petition's record, with its current status and its answers."""
     standing = statuses_by_key(public.connection, public.petitions)
     for petition in (entry for entry in public.petitions if entry.key in standing):
         answers = [

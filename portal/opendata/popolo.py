@@ -15,7 +15,6 @@ RESULTS = {True: "pass", False: "fail", None: None}
 
 
 def popolo(public: PublicData) -> DataRecord:
-    """Return the whole Popolo document: people, bodies, seats, sessions and votes."""
     groups = dict.fromkeys(delegate.group for delegate in _seated(public) if delegate.group)
     bodies = dict.fromkeys(session.body for session in public.sessions if session.body)
     council = {"id": COUNCIL, "name": public.council, "classification": "legislature"}
@@ -47,7 +46,6 @@ def persons(public: PublicData) -> list[DataRecord]:
 
 
 def posts(public: PublicData) -> list[DataRecord]:
-    """Return one post for each group of delegates: a constituency with several seats."""
     latest = {delegate.group: delegate for delegate in reversed(_seated(public))}
     return list(map(_post, latest.values()))
 
@@ -118,7 +116,6 @@ def _motion(session: Session, vote: Vote) -> DataRecord:
 
 
 def _event(public: PublicData, session: Session) -> DataRecord:
-    """Return a session, or a body's meeting, as Popolo's event."""
     return {
         "id": f"session-{session.id}",
         "name": session.name,
@@ -158,7 +155,6 @@ def _memberships(public: PublicData) -> Iterator[DataRecord]:
 
 
 def _post(holder: Delegate) -> DataRecord:
-    """Return the post that a delegate shares with the others of their group."""
     area = {"area": {"name": ", ".join(holder.constituency)}} if holder.constituency else {}
     return {
         "id": f"post-{_group_id(holder.group) or COUNCIL}",
@@ -187,5 +183,4 @@ def _group_id(name: str) -> str | None:
 
 
 def _sourced(public: PublicData, path: str) -> DataRecord:
-    """Return Popolo's `sources` field, with a link to the page at `path`."""
     return {"sources": [{"url": public.url(path)}]}

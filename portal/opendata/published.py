@@ -43,8 +43,6 @@ class HasPath(Protocol):
 
 
 class PublicData:
-    """The published data, from which feeds and open data files are written."""
-
     def __init__(self, request: PortalRequest, connection: Connection) -> None:
         self.request, self.connection = request, connection
         self.now, self.today, self._origin = request.now, request.today, request.settings.portal_url

@@ -1,8 +1,7 @@
 """Sessions, votes, speeches and delegates as records. The constants are the columns of CSV.
 
-A record is a dictionary for the open data files. A term is a term of office. `unreached` says why a
-present delegate's vote is missing, such as a lost connection. The `_ADDED` columns came in later
-releases, and follow `url`.
+`unreached` says why a present delegate's vote is missing, such as a lost connection. The `_ADDED`
+columns came in later releases, and follow `url`.
 """
 
 from collections.abc import Iterator
@@ -45,7 +44,6 @@ ACTIVITY = "delegate name term attended sittings speeches votes"
 
 
 def session(public: PublicData, held: Session) -> DataRecord:
-    """Return a session's record, with its sittings, agenda, documents and questions."""
     return public.record(held, SESSION) | {
         "sittings": [pick_fields(sitting, _SITTING) for sitting in held.sittings],
         "agenda": [public.record(item, ITEM) for item in held.agenda],
@@ -105,7 +103,6 @@ def delegates(public: PublicData) -> Iterator[DataRecord]:
 
 
 def activity(public: PublicData) -> Iterator[DataRecord]:
-    """Yield one record for each term of each delegate."""
     for delegate in public.delegates:
         for record in terms_of(public.terms, public.current_term, delegate):
             names = {"delegate": delegate.key, "term": record.term}
@@ -129,7 +126,6 @@ def meetings(public: PublicData) -> list[DataRecord]:
 
 
 def votes(public: PublicData) -> Iterator[DataRecord]:
-    """Yield each vote as one flat record, with a column for each count."""
     for held, vote in public.votes:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
         unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
@@ -200,7 +196,6 @@ def ballots(public: PublicData) -> Iterator[DataRecord]:
 
 
 def _of_vote(public: PublicData, held: Session, vote: Vote) -> DataRecord:
-    """Return the fields that identify a vote in each of its ballots' and candidates' rows."""
     return {
         "session": vote.session,
         "term": held.term,

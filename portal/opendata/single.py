@@ -18,7 +18,6 @@ from portal.opendata.published import PublicData
 
 
 def _version(public: PublicData) -> int:
-    """Return the published version that the query names, or 0 for the newest."""
     raw_value = public.request.query.get("version")
     return truthy_or_404(parse_id(raw_value)) if raw_value else 0
 
@@ -55,13 +54,11 @@ def _vote(public: PublicData) -> tuple[Session, Vote]:
 
 
 def _ballots(public: PublicData) -> bytes:
-    """Return a CSV file of how each delegate voted."""
     rows = session_records.ballots_of(public, *_vote(public))
     return table(f"{session_records.BALLOT} url {session_records.BALLOT_ADDED}", rows)
 
 
 def _captions(public: PublicData) -> bytes:
-    """Return the speeches of the path's sitting as WebVTT."""
     held = _session(public)
     sittings = {sitting.id: sitting for sitting in held.sittings}
     return texts.captions(held, truthy_or_404(sittings.get(public.request.path["sitting"])))

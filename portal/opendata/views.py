@@ -31,7 +31,6 @@ def page(request: PortalRequest) -> Response:
 
 
 def _counts(public: PublicData) -> dict[str, tuple[int, ...]]:
-    """Return the one or two figures that describe each dataset's size, for `_holds`."""
     seconds = [speech.seconds for session in public.sessions for speech in session.speeches]
     return {
         "sessions": (len(public.sessions), sum(len(session.agenda) for session in public.sessions)),
@@ -47,7 +46,6 @@ def _counts(public: PublicData) -> dict[str, tuple[int, ...]]:
 
 
 def _holds(request: PortalRequest, name: str, count: int, more: int = 0) -> str:
-    """Return the sentence that says how much a dataset holds."""
     key = f"opendata.holds_{name}" if count else "opendata.nothing"
     return request.t(
         key,
@@ -76,5 +74,4 @@ def _example(public: PublicData) -> dict[str, str] | None:
 
 
 def _short(value: object) -> str:
-    """Return a value as one line of JSON."""
     return json.format(json.encode(value), indent=0).decode()

@@ -1,9 +1,4 @@
-"""Takes a report from the script or the plain form, and answers with its receipt.
-
-A report is about a problem on site. It opens a case, or joins an existing one. The form's key is a
-secret that identifies the report, so that a repeat is stored once. Only a case's first reporter
-`decides` whether it is solved.
-"""
+"""Takes a report from the script or the plain form, and answers with its receipt."""
 
 from sqlalchemy import Connection
 from starlette.responses import JSONResponse, Response
@@ -54,7 +49,6 @@ def send(request: PortalRequest) -> Response:
 
 
 def _store_report(request: PortalRequest) -> tuple[KeyStatus, PreviousReport]:
-    """Open or join a case for the form, unless its key has done so before."""
     intake = request.portal.intake
     key_status = read_key_status(request.db, request.form.get("key", ""))
     if key_status.sent:
@@ -129,7 +123,6 @@ def _contact(raw_value: str) -> identity.Contact:
 
 
 def _receipt(request: PortalRequest, sent: PreviousReport) -> dict[str, object]:
-    """Return the values that the receipt's template shows."""
     case = public_head(
         sent.case, request.today, ViewerKind.REPORTER if sent.decides else ViewerKind.PUBLIC
     )

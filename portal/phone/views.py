@@ -41,7 +41,6 @@ _FIELDS = {"kinds": KINDS, "longest": LONGEST_WORDS}
 
 
 def start(request: PortalRequest) -> Response:
-    """Show the form that needs JavaScript, with the translated texts for its scripts."""
     values = {
         "switches": switches.read(request.db),
         "names": commune_names(request.db),
@@ -74,13 +73,11 @@ def form_without_script(request: PortalRequest, error: UserError | None = None) 
 
 
 def commune_here(request: PortalRequest) -> Response:
-    """Return as JSON the id of the commune at the query's position, or null."""
     at = point_in(request.query)
     return JSONResponse({"commune": at and commune_at(request.db, at)})
 
 
 def villages(request: PortalRequest) -> Response:
-    """Return a commune's villages as JSON."""
     return JSONResponse(villages_of(request.db, parse_id(request.path["commune"])))
 
 

@@ -1,7 +1,4 @@
-"""Counts and orders the promises that bodies have made to the council, by their results.
-
-A verdict says whether a promise was kept. An outcome is more detailed, and says why it was not.
-"""
+"""Counts and orders the promises that bodies have made to the council, by their results."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -22,7 +19,6 @@ def count_promises(promises: Iterable[PublishedPromise], today: date) -> dict[Ve
 
 
 def count_failures(promises: Iterable[PublishedPromise], today: date) -> dict[Outcome, int]:
-    """Count the promises that are not kept, by the reason."""
     counts = Counter(promise.outcome(today) for promise in promises)
     failures = (Outcome.OVERDUE, Outcome.NOT_IMPLEMENTED, Outcome.INCOMPLETE)
     return {outcome: counts[outcome] for outcome in failures}

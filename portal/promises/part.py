@@ -19,7 +19,6 @@ FACETS = ("body", "field", "place")
 
 
 def index(request: PortalRequest) -> Response:
-    """List the promises, filtered by body, field, place and result, with their counts."""
     promises = urgent_first(public.promises(request.db, request.now), request.today)
     held = {session.id: session for session in sessions(request.db, request.now)}
     asked = {name: request.query[name] for name in FACETS if request.query.get(name)}
@@ -53,7 +52,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
-    """Show a promise with its related articles and petitions, in the version that is asked for."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     if not (promise := public.promise(request.db, key, now, version)):
         raise NotFound
@@ -67,7 +65,6 @@ def show(request: PortalRequest) -> Response:
 
 
 def _values(promise: public.PublishedPromise, facet: str) -> tuple[str, ...]:
-    """Return a promise's values for one of the filters in `FACETS`."""
     return {"body": (promise.body,), "field": promise.fields, "place": promise.places}[facet]
 
 

@@ -1,8 +1,4 @@
-"""Lets a code's holder open an answer's evidence, or say that the work is not done.
-
-The code is a secret that a citizen got for something they sent. The subject is what it belongs to:
-a submission, or one reporter's share in a reported problem (a case).
-"""
+"""Lets a code's holder open an answer's evidence, or say that the work is not done."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
@@ -43,19 +39,19 @@ def act(request: PortalRequest) -> Response:
     """
     request.limit("answer", REQUESTS_AN_HOUR)
     typed = request.form.get("code", "")[:500]
-    subject = subjects.find(request.db, request.settings, typed, in_person=False)
+    target = subjects.find(request.db, request.settings, typed, in_person=False)
     if "file" in request.form:
-        return _send_file(request, subject)
-    _say_not_done(request, subject)
-    if subject.kind == subjects.SUBMISSION:
-        return status_page(replace(request, url="/look-up"), subject.id)
-    reporter = _reporter(request.db, subject)
+        return _send_file(request, target)
+    _say_not_done(request, target)
+    if target.kind == subjects.SUBMISSION:
+        return status_page(replace(request, url="/look-up"), target.id)
+    reporter = _reporter(request.db, target)
     return reporter_page(replace(request, url="/look-up"), reporter, key_in(typed))
 
 
-def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
-    """Send the file that the form names, if the subject's status page offers it."""
-    steps = _status(request.db, request, subject).steps
+def _send_file(request: PortalRequest, target: RequestSubject) -> Response:
+    """Send the file that the form names, if the target's status page offers it."""
+    steps = _status(request.db, request, target).steps
     offered = {file.digest: file for step in steps for file in step.files}
     file = or_404(offered.get(request.form["file"]))
     if file.is_photo:
@@ -65,15 +61,15 @@ def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
     return file_response(content, f"{file.title}.pdf", inline=True)
 
 
-def _say_not_done(request: PortalRequest, subject: RequestSubject) -> None:
+def _say_not_done(request: PortalRequest, target: RequestSubject) -> None:
     """Record that the voters of a place deny that a petition was carried out.
 
     No remark is taken, because it would be logged for good and read by the commune. Nothing happens
-    unless the subject's status page offers this for the petition.
+    unless the target's status page offers this for the petition.
     """
     with change(request.office, CITIZEN, request.now) as tx:
         offered = {
-            entry.petition: entry for entry in _status(tx.connection, request, subject).disputable
+            entry.petition: entry for entry in _status(tx.connection, request, target).disputable
         }
         if chosen := offered.get(parse_id(request.form.get("not_done", ""))):
             petition = petitions.load_petition(tx.connection, chosen.petition)
@@ -84,17 +80,17 @@ def _say_not_done(request: PortalRequest, subject: RequestSubject) -> None:
             voters.record(tx, petition, places[chosen.place], request.today, **verdict)
 
 
-def _status(connection: Connection, request: PortalRequest, subject: RequestSubject) -> Status:
+def _status(connection: Connection, request: PortalRequest, target: RequestSubject) -> Status:
     """Return the status that a code's own page shows.
 
     For a case, that is the status of the matter it was turned into. Only its first reporter gets
     it.
     """
     language, now = request.language, request.now
-    if subject.kind == subjects.SUBMISSION:
-        submission = or_404(store.get(connection, subject.id))
+    if target.kind == subjects.SUBMISSION:
+        submission = or_404(store.get(connection, target.id))
         return receipts.status_of(connection, request.settings, submission, language, now)
-    reporter = _reporter(connection, subject)
+    reporter = _reporter(connection, target)
     if not reporter.decides:
         raise UserError("following.only_first")
     case = reporter.feedback
@@ -103,5 +99,5 @@ def _status(connection: Connection, request: PortalRequest, subject: RequestSubj
     return receipts.checked_status(reader, status)
 
 
-def _reporter(connection: Connection, subject: RequestSubject) -> Reporter:
-    return fetch_one(connection, Reporter, select(reporters).filter_by(id=subject.id))
+def _reporter(connection: Connection, target: RequestSubject) -> Reporter:
+    return fetch_one(connection, Reporter, select(reporters).filter_by(id=target.id))

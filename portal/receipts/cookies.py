@@ -1,9 +1,6 @@
 """What this phone has sent, as one cookie for each thing.
 
 A receipt can so add one without reading the others, and the browser sends them only to `/sent`.
-
-A report is about a problem on site, and a submission is anything else sent through the portal. A
-form's key is the random value that identifies it.
 """
 
 import re
@@ -52,7 +49,6 @@ def forget(response: Response, cookie: str) -> None:
 
 
 def remembered(request: PortalRequest) -> list[Remembered]:
-    """Return the reports and submissions that the request's cookies name."""
     return [
         Remembered(name, match[1], match[2], value.removesuffix(_CHOSEN), value.endswith(_CHOSEN))
         for name, value in request.cookies.items()
@@ -67,7 +63,6 @@ def pending_keys(request: PortalRequest) -> list[str]:
 
 
 def forget_pending(response: Response, key: str) -> None:
-    """Delete the cookie that marks a form as sent without a receipt."""
     if KEY.fullmatch(key):
         forget(response, PENDING + key)
 

@@ -1,7 +1,6 @@
 """What the portal stores about citizens, and their requests about it.
 
-A citizen proves who they are with the code of something they sent. The subject is that submission
-or report. A track is a kind of submission, with its own retention period.
+A citizen proves who they are with the code of something they sent.
 """
 
 from starlette.responses import Response
@@ -29,7 +28,6 @@ OTHER_FORMS = {"/feedback": "submissions.report_kept", "/subscribe": "subscribe.
 
 
 def page(request: PortalRequest, error: UserError | None = None) -> Response:
-    """Show how long each form's data is kept, and the deadlines for requests about it."""
     kept = {
         track.words: request.t("kit.kept", count=track.kept_days) for track in tracks().values()
     }
@@ -54,22 +52,22 @@ def manage_requests(request: PortalRequest) -> Response:
     typed, error = request.form.get("code", "")[:500], None
     try:
         request.limit("erasure", REQUESTS_AN_HOUR)
-        subject = subjects.find(request.db, request.settings, typed, in_person=False)
+        target = subjects.find(request.db, request.settings, typed, in_person=False)
     except UserError as refusal:
         return page(request, refusal)
     try:
         if "copy" in request.form:
-            return _send_copy(request, subject, typed)
-        _save(request, subject)
+            return _send_copy(request, target, typed)
+        _save(request, target)
     except UserError as refusal:
         error = refusal
-    latest = data_requests.latest_by_kind(request.db, subject.name)
-    sender = find_sender(request.db, request.settings, subject)
+    latest = data_requests.latest_by_kind(request.db, target.name)
+    sender = find_sender(request.db, request.settings, target)
     return render_page(
         request,
         "receipts/requests.html",
         status_of(error) if error else 200,
-        subject=subject,
+        target=target,
         latest=latest,
         kinds=[kind for kind in Kind if kind not in latest or latest[kind].state != State.WAITING],
         is_erased=any(asked.state is State.ERASED for asked in latest.values()),
@@ -81,16 +79,16 @@ def manage_requests(request: PortalRequest) -> Response:
     )
 
 
-def _save(request: PortalRequest, subject: RequestSubject) -> None:
+def _save(request: PortalRequest, target: RequestSubject) -> None:
     """Make or withdraw a request about personal data, if the form asks for that."""
     if withdrawn := request.form.get("withdraw"):
         with change(request.office, CITIZEN, request.now) as tx:
-            data_requests.withdraw(tx, subject, data_requests.parse_kind(withdrawn))
+            data_requests.withdraw(tx, target, data_requests.parse_kind(withdrawn))
     elif request.form.get("confirmed"):
         kind = data_requests.parse_kind(request.form.get("kind", ""))
         note = _read_note(request) if kind in (Kind.CORRECTION, Kind.OBJECTION) else ""
         with change(request.office, CITIZEN, request.now) as tx:
-            id = data_requests.ask(tx, subject, kind, in_person=False)
+            id = data_requests.ask(tx, target, kind, in_person=False)
             if note:
                 data_requests.save_note(tx.connection, request.settings, id, note)
 
@@ -104,14 +102,13 @@ def _read_note(request: PortalRequest) -> str:
     return note
 
 
-def _send_copy(request: PortalRequest, subject: RequestSubject, code: str) -> Response:
-    """Answer with the released copy, or with the file of it that `copy` names."""
-    asked = data_requests.latest_by_kind(request.db, subject.name).get(Kind.COPY)
+def _send_copy(request: PortalRequest, target: RequestSubject, code: str) -> Response:
+    asked = data_requests.latest_by_kind(request.db, target.name).get(Kind.COPY)
     last_day = copy_open_until(asked) if asked else None
-    sender = find_sender(request.db, request.settings, subject)
+    sender = find_sender(request.db, request.settings, target)
     if not last_day or last_day < request.today or sender.is_confidential:
         raise UserError("receipts.no_copy")
     copy = copy_of(request.db, request.settings, sender)
     if (name := request.form["copy"]) != "page":
         return file_response(copy.file(name).read(request.settings), name)
-    return render_page(request, "receipts/copy.html", subject=subject, copy=copy, code=code)
+    return render_page(request, "receipts/copy.html", target=target, copy=copy, code=code)

@@ -1,7 +1,4 @@
-"""The receipt of a submission, which is also the page that its code opens.
-
-A submission is something that a citizen sent through the portal, and its track is its kind.
-"""
+"""The receipt of a submission, which is also the page that its code opens."""
 
 from msgspec.structs import replace
 from starlette.responses import Response
@@ -22,7 +19,6 @@ from portal.receipts import cookies
 
 
 def receipt(request: PortalRequest, submission: int) -> Response:
-    """Show the receipt in answer to the form that has just made this submission."""
     # The links for large text and language cannot repeat a POST, so they lead to the list.
     return status_page(replace(request, url=cookies.PATH), submission, just_sent=True)
 

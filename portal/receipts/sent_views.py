@@ -1,13 +1,11 @@
 """The list of what this phone has sent.
 
-The phone remembers each thing in a cookie. A report is about a problem on site, and opens a case. A
-submission is anything else, and its track is its kind. Confidential ones, such as a report that
-became a complaint (a letter), are left out unless the sender chose to list the submission.
+The phone remembers each thing in a cookie. Confidential ones, such as a report that became a
+complaint (a letter), are left out unless the sender chose to list the submission.
 """
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Connection
 from starlette.responses import JSONResponse, Response
 
 from office.casework.feedback import identity
@@ -76,7 +74,6 @@ def _arrived(request: PortalRequest) -> dict[str, Remembered]:
 
 
 def change_list(request: PortalRequest) -> Response:
-    """Add to the phone's list, or remove from it, as the form asks."""
     request.limit("sent", VIEWS_AN_HOUR)
     if "reports" in request.form:
         return _add_reports(request)
@@ -134,54 +131,54 @@ def _entries(request: PortalRequest, remembered: list[Remembered]) -> list[Entry
     Browsers send their oldest cookies first.
     """
     entries = [
-        (_report if item.kind == cookies.REPORT else _submission)(request.db, request, item)
+        (_report if item.kind == cookies.REPORT else _submission)(request, item)
         for item in remembered[-MAX_LISTED:]
     ]
     return sorted(filter(None, entries), key=lambda entry: entry.at)[::-1]
 
 
-def _submission(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
+def _submission(request: PortalRequest, item: Remembered) -> Entry | None:
     """Return a remembered submission's entry, or None if it is unknown or must not be listed.
 
     A clerk may have moved it to a confidential track since the phone remembered it.
     """
-    submission = store.get(connection, submission_in(connection, request.settings, item.secret))
+    submission = store.get(request.db, submission_in(request.db, request.settings, item.secret))
     track = tracks().get(submission.track) if submission else None
     if submission is None or track is None:
         return None
-    if not item.chosen and (track.confidential or is_protected(connection, submission.id)):
+    if not item.chosen and (track.confidential or is_protected(request.db, submission.id)):
         return None
     status = receipts.status_of(
-        connection, request.settings, submission, request.language, request.now
+        request.db, request.settings, submission, request.language, request.now
     )
     return Entry(
         remembered=item,
         at=submission.at,
         title=": ".join(filter(None, (request.t(f"{track.words}_title"), gist(status.subject)))),
-        code=current_code(connection, request.settings, submission.id),
+        code=current_code(request.db, request.settings, submission.id),
         state=status.headline,
         latest=data_requests.latest_by_kind(
-            connection, subjects.name_of(subjects.SUBMISSION, submission.id)
+            request.db, subjects.name_of(subjects.SUBMISSION, submission.id)
         ),
     )
 
 
-def _report(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
+def _report(request: PortalRequest, item: Remembered) -> Entry | None:
     """Return a remembered report's entry, or None if its key is wrong or it became a letter."""
-    stored = cases.find_by_code(connection, item.number) if link_on("/feedback") else None
+    stored = cases.find_by_code(request.db, item.number) if link_on("/feedback") else None
     if stored is None:
         return None
     reporter = find_key_holder(
-        connection, identity.key_of(request.settings), stored.id, item.secret
+        request.db, identity.key_of(request.settings), stored.id, item.secret
     )
-    if reporter is None or follow_case(connection, stored.id).letters:
+    if reporter is None or follow_case(request.db, stored.id).letters:
         return None
     viewer = ViewerKind.REPORTER if reporter.decides else ViewerKind.PUBLIC
-    reader = receipts.reader_of_report(connection, request.settings, reporter)
+    reader = receipts.reader_of_report(request.db, request.settings, reporter)
     case = receipts.checked_case(reader, public_head(stored, request.today, viewer))
     what = case.title or request.t(f"feedback.kind_{case.kind}")
     moved = status_of_moved_case(
-        connection, stored.id, request.language, request.now, for_reporter=False
+        request.db, stored.id, request.language, request.now, for_reporter=False
     )
     return Entry(
         remembered=item,
@@ -190,6 +187,6 @@ def _report(connection: Connection, request: PortalRequest, item: Remembered) ->
         code=format_code(case.code),
         state=moved.headline if moved else request.t(f"feedback.mark_{case.mark}"),
         latest=data_requests.latest_by_kind(
-            connection, subjects.name_of(subjects.REPORTER, reporter.id)
+            request.db, subjects.name_of(subjects.REPORTER, reporter.id)
         ),
     )

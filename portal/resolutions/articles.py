@@ -1,10 +1,4 @@
-"""Splits a resolution's text into articles as the office does, so that each gets its tasks.
-
-A wording is the whole text from one day on; each amendment makes a new one. A passage is a
-paragraph or table with its `old` and `new` form. A place is an article, clause or point, and a mark
-is the number that begins one. A relation is a link to an act that amends this one, or that it
-amends.
-"""
+"""Splits a resolution's text into articles as the office does, so that each gets its tasks."""
 
 from collections.abc import Sequence
 from itertools import groupby
@@ -52,7 +46,6 @@ class Part(NamedTuple):
 
     @property
     def anchor(self) -> str:
-        """The HTML id of this article or annex."""
         return id_of(Place(self.number), self.annex)
 
 
@@ -83,7 +76,6 @@ def parts_of(texts: Sequence[Wording], *, marked: bool = True) -> list[Part]:
 
 
 def section_id(passage: Passage) -> str:
-    """Return the library's anchor if the passage begins a section of an imported text."""
     return _key(passage.old).partition("#")[2]
 
 
@@ -98,7 +90,6 @@ def whole_text(texts: Sequence[Wording]) -> str:
 
 
 def changed_places(resolution: PublishedResolution, relation: Relation) -> list[Place]:
-    """Return the articles and clauses of a resolution that an amendment has changed."""
     changes = resolution.changes_by(relation.key) if relation.passive else []
     return list(dict.fromkeys(passage.place for passage in changes if passage.place.article))
 

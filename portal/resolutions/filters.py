@@ -1,7 +1,4 @@
-"""The filters of the list of resolutions: what is ticked, and how many each choice would give.
-
-A facet is one group of checkboxes: the legal status (`force`), the field or the year.
-"""
+"""The filters of the list of resolutions: what is ticked, and how many each choice would give."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -31,7 +28,6 @@ class Choice(NamedTuple):
 
 
 def value_of(resolution: PublishedResolution, facet: str) -> str:
-    """Return a resolution's value in a facet. Its legal status is reduced to one of `FORCES`."""
     force = resolution.force if resolution.force in FORCES else "ended"
     force = "amended" if resolution.force in PARTLY else force
     return {"force": force, "field": resolution.field, "year": str(resolution.day.year)}[facet]
@@ -69,7 +65,6 @@ class Filters:
         self.set = [("q", self.words)] * bool(self.words) + ticked[:MOST_SET]
 
     def _ask(self, request: PortalRequest) -> list[PublishedResolution]:
-        """Return the resolutions whose text answers the search, and keep their best passages."""
         entries, _, self.nearest = find_answers(request, self.question, only_acts=True)
         for entry in entries:
             self.passages.setdefault(entry.page, entry)

@@ -1,9 +1,4 @@
-"""The list of resolutions, one of them, and its signed paper.
-
-A resolution's texts are its wording as issued and after each amendment. Its versions are the
-portal's publications of it. Its force is its legal status, and the grounds are the reasons for
-that. The act is its entry in the office's library of legal acts.
-"""
+"""The list of resolutions, one of them, and its signed paper."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -75,14 +70,12 @@ def show(request: PortalRequest) -> Response:
 
 
 def _fates(connection: Connection, act: Act, now: int) -> list[tuple[str, str, str]]:
-    """Return what has become of the acts that this one amends, and of those that amend it."""
     force = act.force()
     published = public.resolutions(connection, now) if force.lapses or force.undone else ()
     return describe_lapses(force, {other.act: other.notation for other in published if other.act})
 
 
 def compare(request: PortalRequest) -> Response:
-    """Show what changed between two of a resolution's texts."""
     resolution = _get_resolution(request)
     linked = _linked(request.db, resolution, request.now)
     if len(texts := resolution.texts) < 2:
@@ -117,7 +110,6 @@ def _text_named(request: PortalRequest, resolution: public.PublishedResolution, 
 
 
 def paper(request: PortalRequest) -> Response:
-    """Send the resolution's signed PDF, or with `?correction=1` its letter of correction."""
     resolution = _get_resolution(request)
     file, name = resolution.pdf, resolution.key
     if request.query.get("correction"):
@@ -140,7 +132,6 @@ def _get_resolution(request: PortalRequest) -> public.PublishedResolution:
 def _related(
     connection: Connection, resolution: public.PublishedResolution, now: int
 ) -> dict[str, object]:
-    """Return the public session, vote, promises, conclusions and petitions of a resolution."""
     held = session(connection, resolution.session, now) if resolution.session else None
     item = held.item_by_id.get(resolution.item) if held else None
     promised = [

@@ -1,8 +1,4 @@
-"""Offers the public resolutions to the search.
-
-The library is the office's collection of legal acts, and a passage is a part of one that it has
-found.
-"""
+"""Offers the public resolutions to the search."""
 
 import re
 from collections.abc import Iterator
@@ -26,7 +22,6 @@ from portal.resolutions.articles import parts_of, whole_text
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    """Yield a search entry for each resolution, with the articles that apply today."""
     results = resolutions(request.db, request.now)
     for resolution in results:
         text = f"{whole_text(resolution.texts)} {resolution.title_en}".strip()
@@ -56,7 +51,6 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
 
 @lru_cache(maxsize=2048)
 def _articles(act: Entry, wording: Wording) -> tuple[Entry, ...]:
-    """Return an entry for each article and annex of an act's text."""
     return tuple(
         replace(
             act,

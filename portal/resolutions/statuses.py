@@ -1,7 +1,6 @@
 """The legal status (force) of each article and clause in a resolution's text.
 
-Each is shown in place, because a link may open the text far below the whole act's status. A place
-is an article, clause or point. A part is an article or annex, and a passage one of its paragraphs.
+Each is shown in place, because a link may open the text far below the whole act's status.
 """
 
 from collections.abc import Mapping, Sequence

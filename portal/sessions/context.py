@@ -1,6 +1,6 @@
 """Finds the session that an address names, and shows a page of it.
 
-A version is one publication of the session. Earlier ones stay readable with `?version=`.
+Earlier ones stay readable with `?version=`.
 """
 
 from functools import partial
@@ -17,7 +17,6 @@ from portal.sessions.texts import FOR_TEMPLATES
 
 
 def requested_version(request: PortalRequest) -> int:
-    """Return the version that the query names, or 0 for the newest."""
     return truthy_or_404(parse_id(request.query["version"])) if request.query.get("version") else 0
 
 
@@ -45,7 +44,6 @@ def render_with_helpers(request: PortalRequest, template: str, **values: object)
 def show_session(
     request: PortalRequest, template: str, session: public.Session, **values: object
 ) -> Response:
-    """Render a page of a session, with the list of its versions."""
     versions = public.versions(request.db, session.id, request.now)
     return render_with_helpers(request, template, session=session, versions=versions, **values)
 

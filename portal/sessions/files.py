@@ -22,7 +22,6 @@ TITLE_LETTERS = 100  # Windows cannot unpack long paths
 
 
 def document(request: PortalRequest) -> Response:
-    """Send one of a session's published documents as a PDF."""
     id = parse_id(request.path["document"])
     result = truthy_or_404(
         next((entry for entry in get_session(request).documents if entry.id == id), None)
@@ -35,7 +34,6 @@ def document(request: PortalRequest) -> Response:
 
 
 def sound(request: PortalRequest) -> Response:
-    """Send the recording of one speech as an MP3."""
     speech = truthy_or_404(get_session(request).speech_by_id.get(request.path["speech"]))
     content = stored_content(request.settings, truthy_or_404(speech.clip))
     name = f"{speech.at:%Y-%m-%d %H%M} {speech.speaker}.mp3"
@@ -43,7 +41,6 @@ def sound(request: PortalRequest) -> Response:
 
 
 def all_documents(request: PortalRequest) -> Response:
-    """Stream all of a session's documents as a ZIP archive."""
     session = get_session(request)
     request.limit("documents", BUNDLES_AN_HOUR)
     office, settings = request.office, request.settings
@@ -76,7 +73,6 @@ class _ZipBuffer(BytesIO):
 
 
 def _packed(store: Store, session: Session, files: list[str]) -> Iterator[bytes]:
-    """Yield a ZIP archive of the files of a session's documents, piece by piece."""
     buffer, published_at = _ZipBuffer(), truthy_or_404(session.published).timetuple()[:6]
     with ZipFile(buffer, "w") as archive:
         for place, (entry, file) in enumerate(zip(session.documents, files, strict=True), 1):

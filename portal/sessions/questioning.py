@@ -1,8 +1,4 @@
-"""Questions with their answers and promises, for the session or one group of issues.
-
-In a questioning session, delegates put questions to officials, who may promise action. A topic is
-one group of issues.
-"""
+"""Questions with their answers and promises, for the session or one group of issues."""
 
 from msgspec import Struct
 from starlette.responses import Response
@@ -30,7 +26,6 @@ class Issue(Struct, frozen=True):
 
 
 def issues(session: Session) -> dict[str, Issue]:
-    """Return the questions and promises of each topic, by the topic's id."""
     result = {}
     for topic in session.topics:
         asked = {

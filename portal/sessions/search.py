@@ -24,7 +24,6 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
 
 
 def _prepared(session: Session) -> Iterator[Entry]:
-    """Yield the entries of the session itself, its minutes, items and documents."""
     name, day = session.cited_name, day_of(session.starts)
     notice = session.notice.number if session.notice else ""
     text = joined(notice, *(sitting.title for sitting in session.sittings))
@@ -41,14 +40,13 @@ def _prepared(session: Session) -> Iterator[Entry]:
 
 
 def _session_entries(session: Session) -> Iterator[Entry]:
-    """Yield the entries of a session's votes, speeches, topics and questions."""
     for vote in session.votes:
         names = ", ".join(candidate.name for candidate in vote.candidates)
         result = word_result(LANGUAGES[0], session, vote)
         elected = (
             result.people if any(person.outcome == "elected" for person in vote.candidates) else ()
         )
-        about = joined(result.headline, *elected, *result.subjects[:1], session.cited_name)
+        about = joined(result.headline, *elected, *result.about[:1], session.cited_name)
         yield Entry("vote", vote.title, vote.path, about, names, vote.at.date())
     for speech in session.speeches:
         item = session.item_by_id.get(speech.item)

@@ -13,7 +13,6 @@ from portal.sessions.texts import day_of, days
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
-    """Return the values about the council's next and last session, or {} if it has neither."""
     sessions = [session for session in published_sessions(request) if not session.body]
     now = f"{localtime(request.now):%Y-%m-%dT%H:%M}"
     ahead = [(starts, session) for session in sessions if (starts := _next_start(session, now))]
@@ -44,7 +43,6 @@ def _next_start(session: Session, now: str) -> str:
 
 
 def _looking_back(last: Session | None) -> dict[str, object]:
-    """Return the teaser's values about the last session: its days and results."""
     if not last:
         return {"last": None}
     return {"last": last, "days": days(last.starts, last.ends), **count_verdicts(last)}

@@ -9,7 +9,6 @@ from office.kit.search.sources import joined
 
 
 def day_of(planned: str) -> date | None:
-    """Return the day of an ISO date or datetime, or None for an empty text."""
     return date.fromisoformat(planned[:10]) if planned else None
 
 
@@ -26,7 +25,6 @@ def days(starts: str, ends: str = "") -> str:
 
 
 def lasting(seconds: int) -> str:
-    """Return a length of time in minutes and seconds."""
     return f"{seconds // 60}\u2032{seconds % 60:02}\u2033"
 
 

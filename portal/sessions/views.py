@@ -1,7 +1,6 @@
 """The list of sessions, one session, and its lists.
 
-The pages show a published copy of the session (an edition). What is happening just now comes from
-the hub, the server that runs the sitting.
+The pages show a published copy of the session (an edition).
 """
 
 from collections import Counter
@@ -45,7 +44,6 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
-    """Show a session's agenda, with the item under way and the expected times of the next ones."""
     session = get_session(request)
     under_way = (item for item in reversed(session.agenda) if item.stage is ItemStage.UNDER_WAY)
     live = None if request.query.get("version") else get_live_view(request)
@@ -108,7 +106,6 @@ def _folds(agenda: Sequence[Item], current: Item | None) -> tuple[Sequence[Item]
 
 
 def _by_sitting(session: Session, items: Sequence[Item]) -> list[tuple[Sitting | None, list[Item]]]:
-    """Group consecutive agenda items by their sitting."""
     sittings = {sitting.id: sitting for sitting in session.sittings}
     return [
         (sittings.get(id), list(some)) for id, some in groupby(items, lambda item: item.sitting)
@@ -167,7 +164,6 @@ def _listed(
 
 
 def speech(request: PortalRequest) -> Response:
-    """Show one speech, with its neighbours and the questions that it asks or answers."""
     session = get_session(request)
     result = truthy_or_404(session.speech_by_id.get(request.path["speech"]))
     at = session.speeches.index(result)

@@ -19,7 +19,6 @@ SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 
 
 def page(request: PortalRequest) -> Response:
-    """Show a vote's result and counts, and who chose what if that is public."""
     session = get_session(request)
     if not (vote := session.vote_by_id.get(request.path["vote"])):
         return _annulled(request, session)
@@ -70,7 +69,6 @@ def _annulled(request: PortalRequest, session: Session) -> Response:
 
 
 def _issued(request: PortalRequest, vote: Vote) -> list[PublishedResolution]:
-    """Return the public resolutions of a vote's item."""
     if not vote.item:
         return []
     every = resolutions(request.db, request.now, imported=False, tasks=False)

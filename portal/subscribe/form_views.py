@@ -1,8 +1,6 @@
 """The form that asks to follow something by e-mail or Zalo.
 
-A subject is what can be followed, such as a petition, a commune or some words. The directory looks
-subjects up. An address is an e-mail address or a phone number. The answer is the same for every
-address, so it does not reveal who has subscribed.
+The answer is the same for every address, so it does not reveal who has subscribed.
 """
 
 from starlette.responses import Response
@@ -11,7 +9,7 @@ from db.engine import write
 from hub.errors import UserError
 from office.public.subscriptions import rules, store
 from office.public.subscriptions.jobs import invite_soon
-from office.public.subscriptions.subjects import TOPIC, Directory, FollowedSubject, Kind
+from office.public.subscriptions.subjects import THEME, Directory, FollowedSubject, Kind
 from office.public.subscriptions.tables import Channel
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, form_key, read_line
@@ -20,7 +18,7 @@ from portal.kit.proof_of_work import is_valid_proof
 from portal.kit.rendering import status_of
 from portal.kit.requests import PortalRequest
 
-CHOICES = (Kind.COMMUNE, Kind.DELEGATE, TOPIC, Kind.WORDS)  # the fields of the form without a link
+CHOICES = (Kind.COMMUNE, Kind.DELEGATE, THEME, Kind.WORDS)  # the fields of the form without a link
 FEEDS: dict[str, str] = {
     Kind.PETITION: "/feeds/petitions/{}.atom",
     Kind.COMMUNE: "/feeds/places/{}.atom",
@@ -28,12 +26,11 @@ FEEDS: dict[str, str] = {
 
 
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
-    """Show the form, for the subject that the link names or with a choice of subjects."""
     directory = Directory(request.db, request.now, request.language)
     try:
-        subject = _linked(request, directory)
+        topic = _linked(request, directory)
     except UserError as error:  # the visitor may choose something else
-        subject, refusal = None, refusal or error
+        topic, refusal = None, refusal or error
     return render_page(
         request,
         "subscribe/form.html",
@@ -41,8 +38,8 @@ def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
         refusal=refusal,
         key=form_key(request),
         directory=directory,
-        subject=subject,
-        feed=FEEDS.get(subject.kind, "").format(subject.key) if subject else "",
+        topic=topic,
+        feed=FEEDS.get(topic.kind, "").format(topic.key) if topic else "",
         channels=store.channels(request.db, request.settings),
         rules=rules,
     )
@@ -80,7 +77,7 @@ def _save(request: PortalRequest) -> Channel:
     linked = _linked(request, directory)
     asked = store.Request(
         form_key=form_key(request),
-        subjects=[linked] if linked else _chosen(request, directory),
+        topics=[linked] if linked else _chosen(request, directory),
         address=_address(request, store.channels(request.db, request.settings)),
         language=request.language,
     )
@@ -94,23 +91,22 @@ def _save(request: PortalRequest) -> Channel:
 
 
 def _linked(request: PortalRequest, directory: Directory) -> FollowedSubject | None:
-    """Return the subject that the link names, or None if the visitor is to choose."""
     kind, key = request.query.get("kind", ""), request.query.get("key", "")
     return directory.find(kind, key) if key else None
 
 
 def _chosen(request: PortalRequest, directory: Directory) -> list[FollowedSubject]:
-    """Return the subjects that the form's fields name. At least one is required."""
-    subjects = []
+    """Return the topics that the form's fields name. At least one is required."""
+    topics = []
     for field in CHOICES:
         if key := read_line(request, field):
             try:
-                subjects.append(directory.find(field, key))
+                topics.append(directory.find(field, key))
             except UserError as error:
                 raise FieldError(field, error.reason, **error.values) from None
-    if not subjects:
+    if not topics:
         raise UserError("subscribe.choose_one")
-    return list(dict.fromkeys(subjects))
+    return list(dict.fromkeys(topics))
 
 
 def _address(request: PortalRequest, channels: list[Channel]) -> str:

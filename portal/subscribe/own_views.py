@@ -1,7 +1,6 @@
 """The pages behind a subscriber's private link.
 
-A GET changes nothing, because mail scanners open links. A digest is one message's collection of
-news about what the subscriber follows.
+A GET changes nothing, because mail scanners open links.
 """
 
 from weakref import WeakKeyDictionary
@@ -30,7 +29,6 @@ _cache: WeakKeyDictionary[Portal, tuple[object, Timelines]] = WeakKeyDictionary(
 
 
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
-    """List the subscriber's confirmed subscriptions, and those that await confirmation."""
     outcome = request.query.get("done", "")
     if (subscriber := _subscriber(request)) is None:
         return _gone(request)
@@ -68,7 +66,6 @@ def change(request: PortalRequest) -> Response:
 
 
 def digest(request: PortalRequest) -> Response:
-    """Show the events of one digest that concern the subscriber's subscriptions."""
     if (subscriber := _subscriber(request)) is None:
         return _gone(request)
     query = select(digests).filter_by(id=parse_id(request.path["digest"]))
@@ -97,7 +94,6 @@ def _timelines(request: PortalRequest, version: object) -> Timelines:
 
 
 def _apply(connection: Connection, request: PortalRequest, subscriber: int) -> str:
-    """Do what the form asks, and return the one of `OUTCOMES` to show."""
     form = request.form
     if form.get("stop") == "all" or form.get("List-Unsubscribe") == "One-Click":
         store.erase(connection, [subscriber])
@@ -131,7 +127,6 @@ def _own_path(request: PortalRequest) -> str:
 
 
 def _gone(request: PortalRequest, status: int = 404) -> Response:
-    """Render the page that says that this link no longer works."""
     return render_page(request, "subscribe/ended.html", status, words="subscribe.gone")
 
 

@@ -1,4 +1,4 @@
-"""Offers the lines of the published weekly schedules to the search."""
+"""Offers the entries of the published weekly schedules to the search."""
 
 from collections.abc import Iterator
 

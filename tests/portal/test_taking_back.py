@@ -21,7 +21,7 @@ from office.public.publishing import editions
 from office.public.publishing.editions import count_change
 from office.public.publishing.meetings.offers import draft_of, planned_meetings
 from office.public.publishing.meetings.public import MEETINGS
-from office.public.publishing.papers import FiledPaper
+from office.public.publishing.papers import FiledVersion
 from office.public.publishing.sessions.choices import Choice, keep_choice, proposed_choice
 from office.public.publishing.sessions.today import behind
 from office.public.publishing.tables import annulled_votes
@@ -231,7 +231,7 @@ def test_a_moved_or_cancelled_reception_is_marked(guest, street):
     ],
 )
 def test_only_a_copy_that_hides_more_replaces_a_published_file(published_file, bars, file, served):
-    paper = FiledPaper(
+    paper = FiledVersion(
         id=1, document=1, number=1, source="source", pdf="pdf", file=file, bars=bars, size=1,
         former={"with A": [A], "with both": [A, B]}, is_taken_back=False,
     )  # fmt: skip

@@ -24,7 +24,7 @@ def add_demo_data(site: Site) -> None:
             "0900000003": [FollowedSubject(Kind.CATEGORY, "notices"), *communes[1:3]],
         }
         for phone, subjects in followers.items():
-            request = store.Request(form_key="", address=phone, subjects=subjects, language="vi")
+            request = store.Request(form_key="", address=phone, topics=subjects, language="vi")
             store.add_request(connection, settings, request, now)
             subscriber = store.find_by_address(connection, key, phone)
             assert subscriber

@@ -1,11 +1,4 @@
-"""Masks a sender who is being erased in others' texts, and reports what could not be masked.
-
-A sender is a citizen who sent a submission through the portal, or reported a local problem (a
-case). Their matter is all the petitions, cases and submissions connected with it, and its trail
-says where it went. A writer is the encrypted identity of a person in the register of letters
-(complaints and denunciations). A `Reader` holds a sender's contact (`own`) and words. The centre is
-the staff who screen reports.
-"""
+"""Masks a sender who is being erased in others' texts, and reports what could not be masked."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -97,7 +90,6 @@ def _writer_of(connection: Connection, settings: Settings, letter: Letter) -> Re
 
 
 def _merge_senders(copies: Sequence[Reader]) -> Reader:
-    """Return one sender from what each register has of them."""
     own = next((copy.own for copy in copies if copy.own != Writer()), Writer())
     return Reader(own, "\n".join(copy.words for copy in copies if copy.words))
 

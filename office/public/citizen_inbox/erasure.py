@@ -1,10 +1,4 @@
-"""Erases a sender in every register that their matter has reached, whichever code they bring.
-
-A sender is a citizen who sent a submission through the portal, or reported a local problem (a
-case). Each has its own look-up code. A trail lists the letters (complaints and denunciations) that
-it became: the sender's own, and those shared with other people. A track is a procedure that handles
-submissions.
-"""
+"""Erases a sender in every register that their matter has reached, whichever code they bring."""
 
 from sqlalchemy import select
 

@@ -1,9 +1,4 @@
-"""Keeps a sender's own words and files with their letter, because the submission expires.
-
-A submission is what a citizen sent through the portal, stored sealed (encrypted). A letter is the
-complaint or denunciation that it became. A writer is the letter's encrypted author, whose originals
-are texts kept encrypted with them.
-"""
+"""Keeps a sender's own words and files with their letter, because the submission expires."""
 
 from sqlalchemy import select
 
@@ -47,5 +42,4 @@ def keep_files(tx: Change, settings: Settings, item: ReceivedItem, letter: int) 
 
 
 def _words(settings: Settings, item: ReceivedItem) -> str:
-    """Return the text of a submission."""
     return store.unseal(store.key_of(settings), item.content).text

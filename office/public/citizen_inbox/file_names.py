@@ -52,6 +52,5 @@ def mask_file_names(tx: Change, rows: RowIds, mask: Callable[[str], str]) -> boo
 
 
 def _masked_name(name: str, mask: Callable[[str], str]) -> str:
-    """Mask a file's name, and keep its extension."""
     stem, extension, *_ = _EXTENSION.split(name, maxsplit=1)
     return mask(stem) + (extension or "")

@@ -1,9 +1,4 @@
-"""The clerk's form for each action that takes a submission out of the inbox.
-
-A submission is what a citizen sent through the portal, stored sealed (encrypted). A way is such an
-action: to make it a petition, a letter (complaint or denunciation), a report of a local problem or
-a message to a delegate, or to reply or decline.
-"""
+"""The clerk's form for each action that takes a submission out of the inbox."""
 
 from hub.web.requests import PageRequest
 from office.casework.feedback.intake import LONGEST_WORDS

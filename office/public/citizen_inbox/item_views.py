@@ -1,8 +1,7 @@
 """One submission: reading it, a logged look at a denunciation, and what the clerk does with it.
 
-An item is a citizen's submission from the portal as it lies in the inbox. A way is what the clerk
-does with it: enter it in a register, deliver it to a delegate, reply or decline. A denouncer is
-protected: only a clerk with the permit may see who they are, and each look is logged.
+A denouncer is protected: only a clerk with the permit may see who they are, and each look is
+logged.
 """
 
 from collections.abc import Callable
@@ -53,7 +52,6 @@ from office.text.privacy.forms import may_send
 
 
 def page(request: PageRequest) -> Response:
-    """Show a submission, or carry out the action that the clerk has chosen for it."""
     try:
         if request.form and "check" not in request.form and _perform(request):
             delivered = _chosen_way(request) == Way.DELEGATE
@@ -84,7 +82,6 @@ def look(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
-    """Send a submission's file, unless its sender is protected."""
     item = _get_item(request.db, request)
     if queries.protected_writer(request.db, item):
         raise NotFound
@@ -92,8 +89,6 @@ def download(request: PageRequest) -> Response:
 
 
 def reopen(request: PageRequest) -> Response:
-    """Put an answered or declined item back among those that wait."""
-
     def work(tx: Change) -> bool:
         operations.reopen(tx, _get_item(tx.connection, request))
         return True
@@ -229,7 +224,6 @@ def _render(
 
 
 def _allowed_ways(connection: Connection, request: PageRequest, item: ReceivedItem) -> list[Way]:
-    """Return the actions that this clerk may take on an item now."""
     if item.state != State.WAITING:
         return []
     permitted = has_permit(connection, request.session.person)

@@ -1,7 +1,6 @@
 """Closes submissions whose matter has ended in its register, and tells their senders.
 
-A submission is what a citizen sent through the portal. Its matter is the petition, complaint or
-report that it became. Closing it starts its retention period.
+Closing it starts its retention period.
 """
 
 from datetime import timedelta
@@ -34,13 +33,13 @@ def close_ended(job: Job) -> None:
     # A returned answer or an annulled paper opens a matter again.
     resumed = [row.id for row in rows if row.id not in ended_ids and row.closed_at]
     share_copied_reports(job.office, job.settings)
-    for piece in pieces(resumed):
+    for batch in pieces(resumed):
         with write(job.office) as connection:
-            for submission in piece:
+            for submission in batch:
                 store.reopen(connection, submission)
-    for piece in pieces(ended):
+    for batch in pieces(ended):
         with write(job.office) as connection:
-            for submission in piece:
+            for submission in batch:
                 store.close(connection, submission, job.now)
                 tell_sender(connection, job.settings, submission, job.now)
 

@@ -1,10 +1,4 @@
-"""Finds all petitions and reports that belong to one matter, and everybody who sent them.
-
-A sender is the author of a submission from the portal, or the reporter of a local problem (a case);
-`kind` says which. A `Writer` holds a person's name and contacts. A `Reader` holds a sender's own
-contact (`own`), their words and the matter's other senders. `decides` marks the first reporter, who
-alone says whether the case is solved.
-"""
+"""Finds all petitions and reports that belong to one matter, and everybody who sent them."""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -47,7 +41,6 @@ class Matter(NamedTuple):
 
 
 def matter_of(connection: Connection, kind: str, id: int) -> Matter:
-    """Return the matter of a submission or a reporter."""
     if kind == REPORTER:
         return matter_around(connection, (), [case_store.get_reporter(connection, id).feedback])
     item = fetch_first(connection, InboxItem, select(items).filter_by(id=id))
@@ -61,7 +54,6 @@ def matter_of(connection: Connection, kind: str, id: int) -> Matter:
 def matter_around(
     connection: Connection, petition_ids: Iterable[int], case_ids: Iterable[int]
 ) -> Matter:
-    """Return the matter of some petitions and reports."""
     found, size = Matter(set(petition_ids), set(case_ids), set(), set()), 0
     while size < len(found.petitions) + len(found.cases):
         size = len(found.petitions) + len(found.cases)

@@ -3,9 +3,9 @@
 Other matters are left alone. A name there may be a namesake's, and a new mask would tell their
 readers who has sent something.
 
-A matter is a set of connected petitions, reports (cases) and submissions. A declaration (see
-`kit.citizen_words`) names columns that may hold a citizen's words. Its `key` column ties a row to a
-matter, `whose` says what that key refers to, and `fate` what an erasure does to the columns.
+A declaration (see `kit.citizen_words`) names columns that may hold a citizen's words. Its `key`
+column ties a row to a matter, `whose` says what that key refers to, and `fate` what an erasure does
+to the columns.
 """
 
 import re
@@ -129,7 +129,6 @@ class Mask:
 
 
 def _pattern_of(phrases: Collection[str]) -> re.Pattern[str] | None:
-    """Return a pattern that finds any of the phrases, the longest first."""
     choice = "|".join(map(re.escape, sorted(phrases, key=len, reverse=True)))
     return re.compile(rf"(?i)(?<!\w)(?:{choice})(?!\w)") if phrases else None
 
@@ -209,7 +208,6 @@ def texts_of(
 
 
 def _scope_of(connection: Connection, matter: Matter, letter_ids: Collection[int]) -> _Scope:
-    """Return the values that each kind of key column has in a matter's rows."""
     subjects = {f"petition:{id}" for id in matter.petitions} | {f"case:{id}" for id in matter.cases}
     subjects |= {name_of(SUBMISSION, id) for id in matter.submissions}
     subjects |= {name_of(REPORTER, id) for id in matter.reporters}
@@ -252,7 +250,6 @@ def _rows_of(connection: Connection, scope: _Scope) -> dict[str, set[int]]:
 
 
 def _begun_at(connection: Connection, matter: Matter) -> int:
-    """Return when the first part of a matter arrived. Nothing older can quote it."""
     times = [created_at(connection, petitions, id) for id in matter.petitions]
     times += (created_at(connection, cases, id) for id in matter.cases)
     sent = select(submissions.c.at).where(submissions.c.id.in_(matter.submissions))
@@ -333,7 +330,6 @@ def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) 
 def _rows_changed_by(
     connection: Connection, declared: Declaration, rewrite: Callable[[Any], Any]
 ) -> Iterator[int]:
-    """Yield the ids of the rows whose declared columns `rewrite` would change."""
     columns = (declared.key.table.c[name] for name in declared.names)
     for id, *values in connection.execute(select(declared.key, *columns)):
         if rewrite(values) != values:
@@ -341,7 +337,6 @@ def _rows_changed_by(
 
 
 def _in_each_text(rewrite: Callable[[str], str], value: Any) -> Any:
-    """Rewrite a text, or each text of a JSON value."""
     if isinstance(value, dict):
         return {name: _in_each_text(rewrite, inner) for name, inner in value.items()}
     if isinstance(value, list):

@@ -1,10 +1,4 @@
-"""Receives a submission, and hands it to a register or a delegate, or closes it.
-
-An item is a citizen's submission from the portal as it lies in the inbox. Its track is the
-procedure that handles it. A letter is a complaint or denunciation. A writer is a person's encrypted
-identity in the register of letters. A report (case) is about a local problem, such as a pothole. To
-seal is to encrypt.
-"""
+"""Receives a submission, and hands it to a register or a delegate, or closes it."""
 
 import secrets
 from collections.abc import Collection, Mapping, Sequence
@@ -51,7 +45,6 @@ def set_switch(tx: Change, *, on: bool) -> None:
 
 
 def receive(tx: Change, settings: Settings, submission: int, kind: Kind) -> None:
-    """Put a submission into the inbox, from the portal or from a delegate."""
     connection = tx.connection
     if queries.count_waiting(connection) >= MAX_WAITING:
         raise UserError("citizen_inbox.full")
@@ -72,7 +65,6 @@ def without_sender(content: Content, words: str, *, protected: bool = False) -> 
 def enter_petition(
     tx: Change, settings: Settings, item: ReceivedItem, form: online.OnlinePetitionForm
 ) -> None:
-    """Enter an item in the register of petitions, with its sender masked."""
     form.text.data = without_sender(store.content_of(tx.connection, settings, item), form.text.data)
     petition = online.enter(tx, form, localtime(item.at).date())
     store.set_track(tx.connection, item.id, TrackName.PETITION)
@@ -171,7 +163,6 @@ def reply(tx: Change, settings: Settings, item: ReceivedItem, words: str) -> Non
 
 
 def reply_of(settings: Settings, item: ReceivedItem) -> str:
-    """Return the clerk's decrypted reply, or "" if there is none or the submission is erased."""
     return _unsealed(settings, item, item.reply)
 
 
@@ -196,7 +187,6 @@ def erase_secrets(tx: Change, subjects: Collection[str]) -> None:
 
 
 def reopen(tx: Change, item: ReceivedItem) -> None:
-    """Put an answered or declined item back among those that wait."""
     if item.state not in CAN_REOPEN or item.content is None:
         raise UserError("citizen_inbox.moved_on")
     update(tx, item, state=State.WAITING, reply=None, handled_by=None, handled_at=None)
@@ -218,7 +208,6 @@ def update(tx: Change, item: ReceivedItem, **values: object) -> None:
 
 
 def _finish(tx: Change, item: ReceivedItem, state: State, **values: object) -> None:
-    """Take an item out of the waiting ones, and record who did so and when."""
     update(tx, item, state=state, handled_by=tx.by.actor, handled_at=tx.now, **values)
 
 

@@ -1,8 +1,4 @@
-"""Finds the submissions and reports behind a petition or letter: `trail.py` in reverse.
-
-A submission is what a citizen sent through the portal. A report (case) is about a local problem,
-such as a pothole. A letter is a complaint or denunciation.
-"""
+"""Finds the submissions and reports behind a petition or letter: `trail.py` in reverse."""
 
 from collections.abc import Collection
 from typing import NamedTuple
@@ -43,7 +39,6 @@ def of_letter(connection: Connection, letter: int, *, merged: bool) -> Origins:
 def _collect(
     connection: Connection, petitions: Collection[int], letter: int, *, merged: bool
 ) -> Origins:
-    """Return the submissions and reports behind some petitions and a letter, which may be 0."""
     direct = select(moved.c.feedback).join(cases).where(cases.c.same_as.is_(None))
     indirect = select(moved_to_petitions.c.feedback)
     reports = {

@@ -1,9 +1,4 @@
-"""Reads the switch and the items of the inbox.
-
-An item is a citizen's submission from the portal as it lies in the inbox. The switch lets citizens
-send. A writer is a person's encrypted identity in the register of letters. It is protected if they
-are a denouncer.
-"""
+"""Reads the switch and the items of the inbox."""
 
 from datetime import date
 

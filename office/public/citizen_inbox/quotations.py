@@ -121,5 +121,5 @@ def _repeats(sentence: str, pairs: _Pairs) -> bool:
 
 def _pairs_of(texts: Iterable[str]) -> _Pairs:
     """Return each pair of neighbouring words, without accents. No pair spans a mask."""
-    pieces = (piece for words in texts for piece in words.split(MASK))
-    return {pair for piece in pieces for pair in pairwise(re.findall(r"\w+", fold(piece)))}
+    fragments = (fragment for words in texts for fragment in words.split(MASK))
+    return {pair for fragment in fragments for pair in pairwise(re.findall(r"\w+", fold(fragment)))}

@@ -1,8 +1,6 @@
 """Masks other people in everything that a sender reads, by passing it to `Reader.checked`.
 
-A sender follows their submission or report (case) on the portal with the code on their receipt. A
-`Reader` knows that sender and the others of the same matter. A text is `cleared` if a person has
-published it, or has written it to this sender. The centre is the staff who screen reports.
+A text is `cleared` if a person has published it, or has written it to this sender.
 """
 
 from collections.abc import Iterable
@@ -27,7 +25,6 @@ from office.text.privacy.readers import Reader
 def status_of(
     connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
-    """Return what the holder of a submission's code reads."""
     track = or_404(tracks().get(submission.track))
     status = track.status(connection, settings, submission, language, now)
     return checked_status(reader_of(connection, settings, SUBMISSION, submission.id), status)
@@ -46,7 +43,6 @@ def reader_of_report(
 
 
 def checked_status(reader: Reader, status: Status) -> Status:
-    """Return a status with its texts masked for this reader."""
     return replace(
         status,
         steps=[_checked_step(reader, step) for step in status.steps],

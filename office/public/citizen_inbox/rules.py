@@ -1,9 +1,4 @@
-"""The kinds and states of the inbox's items, and where a clerk may send each.
-
-An item is a citizen's submission from the portal as it lies in the inbox. Its track is the
-procedure that handles it. A letter is a complaint or denunciation. A protected item is a
-denunciation, which only a clerk with the permit may read.
-"""
+"""The kinds and states of the inbox's items, and where a clerk may send each."""
 
 from enum import StrEnum, auto
 
@@ -28,8 +23,6 @@ class State(StrEnum):
 
 
 class Way(StrEnum):
-    """Where a clerk can send an item, or how they can close it."""
-
     PETITION = auto()
     LETTER = auto()
     REPORT = auto()

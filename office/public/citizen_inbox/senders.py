@@ -1,10 +1,4 @@
-"""Gives a matter that reaches the letters one writer, to whom all its earlier forms refer.
-
-A letter is a complaint or denunciation. Its writer is its author's encrypted identity, which is
-protected for a denouncer. Its origins are the portal's submissions and the reports of local
-problems (cases) from which it was made, directly or through a petition. A track is the procedure
-that handles a submission.
-"""
+"""Gives a matter that reaches the letters one writer, to whom all its earlier forms refer."""
 
 from sqlalchemy import Connection, Engine, select
 
@@ -118,9 +112,9 @@ def share_copied_reports(office: Engine, settings: Settings) -> None:
     unshared = unshared.where(submissions.c.sender.is_(None))
     with office.connect() as connection:
         ids = [item.id for item in connection.execute(unshared)]
-    for piece in pieces(ids):
+    for batch in pieces(ids):
         with write(office) as connection:
-            for id in piece:
+            for id in batch:
                 item = fetch_first(connection, ReceivedItem, unshared.where(items.c.id == id))
                 _share_copy(connection, settings, item)
 
@@ -144,7 +138,6 @@ def _shared_sender(connection: Connection, own: origins.Origins) -> int | None:
 
 
 def _share(connection: Connection, settings: Settings, own: origins.Origins, writer: int) -> None:
-    """Make these submissions and reports refer to a writer."""
     for submission in own.submissions:
         share_submission(connection, settings, or_404(store.get(connection, submission)), writer)
     for case in own.cases:

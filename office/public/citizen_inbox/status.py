@@ -1,10 +1,4 @@
-"""Writes the status that a sender reads under their code, from the register that has the matter.
-
-An item is a citizen's submission from the portal as it lies in the inbox. A clerk may enter it as a
-petition, a letter (a complaint or denunciation) or a report of a local problem (a case). A trail
-says in which registers a matter is now. A status's `subject` is its short description of the
-matter. A text is `cleared` if it is public or was written to this sender.
-"""
+"""Writes the status that a sender reads under their code, from the register that has the matter."""
 
 from datetime import date
 
@@ -43,7 +37,6 @@ from office.public.submissions.tracks import Status, Step
 def status(
     connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
-    """Return the status of a submission in the inbox, or of what it has become."""
     item = or_404(queries.find(connection, submission.id))
     writer = StatusWriter(connection, language, now)
     steps = [Step(localtime(item.at).date(), writer.t("citizen_inbox.step_sent"))]
@@ -99,8 +92,6 @@ def status_of_moved_case(
 
 
 class StatusWriter:
-    """Writes the status of a matter in each register, in one language."""
-
     def __init__(self, connection: Connection, language: str, now: int) -> None:
         self.connection = connection
         self.language = language
@@ -110,7 +101,6 @@ class StatusWriter:
         return text(self.language, key, **values)
 
     def in_person(self) -> str:
-        """Return where and when the citizen can come in person."""
         place = reception(self.connection, self.language, self.now)
         days = [self.t("citizen_inbox.reception_days"), *place.days] if place.days else []
         return _lines(place.address, *days)
@@ -142,10 +132,6 @@ class StatusWriter:
         return localtime(created_at(self.connection, table, id)).date()
 
     def registers(self, trail: Trail, petition: int | None, *, erased: bool = False) -> Status:
-        """Return the combined status of a trail's letters and petitions.
-
-        `petition` is the one as which the matter was entered, if any.
-        """
         parts = [self.letter(letter, erased=erased) for letter in trail.own_letters]
         if trail.shared_letters:
             note = _lines(self.t("citizen_inbox.shared_letter"), self.in_person())
@@ -211,7 +197,6 @@ class StatusWriter:
         return Status(headline, steps, note, subject, subject_cleared=case.public)
 
     def _must_sign(self) -> str:
-        """Return the note that the citizen has to sign, with where and when they can come."""
         return _lines(self.t("citizen_inbox.must_sign"), self.in_person())
 
 

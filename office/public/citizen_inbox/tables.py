@@ -1,9 +1,4 @@
-"""What waits in the inbox and where it went, and the switch that lets citizens send.
-
-A submission is what a citizen sent through the portal, stored sealed (encrypted). An item is its
-entry in the inbox, from which a clerk moves it to a register. A writer is the encrypted identity of
-a person in the register of letters (complaints and denunciations). A look is a logged viewing.
-"""
+"""What waits in the inbox and where it went, and the switch that lets citizens send."""
 
 from sqlalchemy import BigInteger, Boolean, Column, ForeignKey, Integer, LargeBinary, Table, Text
 

@@ -1,7 +1,4 @@
-"""The inbox's tracks.
-
-A track is a kind of submission from the portal, with how its status is written and its data erased.
-"""
+"""The inbox's tracks."""
 
 from office.public.citizen_inbox.erasure import erase_submission
 from office.public.citizen_inbox.rules import TrackName

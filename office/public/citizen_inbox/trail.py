@@ -1,9 +1,4 @@
-"""Follows a submission or a report through the registers: moved, merged and split.
-
-An item is a citizen's submission from the portal as it lies in the inbox. A report (case) is about
-a local problem, such as a pothole. A letter is a complaint or denunciation. A matter is what the
-citizen raised, in whichever register it is.
-"""
+"""Follows a submission or a report through the registers: moved, merged and split."""
 
 from msgspec import Struct
 from sqlalchemy import Connection, select
@@ -49,7 +44,6 @@ class Trail(Struct):
 
 
 def follow(connection: Connection, item: InboxItem) -> Trail:
-    """Return where an item's matter is now."""
     if item.feedback:
         return follow_case(connection, item.feedback)
     trail = Trail()
@@ -76,7 +70,6 @@ def follow_petition(connection: Connection, petition: int) -> Trail:
 
 
 def follow_case(connection: Connection, case: int) -> Trail:
-    """Return where a report's matter is now, after merges and moves to other registers."""
     trail = Trail()
     main = main_case(connection, cases.get_case(connection, case))
     merged = main.id != case

@@ -1,8 +1,6 @@
 """Takes a sender out of the papers that have no number. A numbered paper is a record, and stays.
 
-An edition is one version of a paper that was submitted for signature. Its PDF and Word file cannot
-be masked, so they are deleted, and its author submits it again. A subject is the key under which a
-paper's words are stored.
+Its PDF and Word file cannot be masked, so they are deleted, and its author submits it again.
 """
 
 import html
@@ -44,7 +42,6 @@ NOT_IN_BOOK = outgoing.c.state.not_in(IN_BOOK)
 def subjects_about(
     connection: Connection, petitions: Collection[int], tasks: Collection[int]
 ) -> list[str]:
-    """Return the subjects of the papers that send or urge these petitions and tasks."""
     transfers = select(lines.c.transfer).where(lines.c.petition.in_(petitions))
     subjects = set(
         connection.scalars(select(outgoing.c.subject).where(outgoing.c.id.in_(transfers)))

@@ -1,9 +1,4 @@
-"""The list of the inbox, its switch, and its lines on other pages.
-
-An item is a citizen's submission from the portal as it lies in the inbox. The switch lets citizens
-send. A code is the look-up number on their receipt. A trail says in which registers a matter is
-now.
-"""
+"""The list of the inbox, its switch, and its lines on other pages."""
 
 import re
 from collections.abc import Iterator
@@ -73,7 +68,6 @@ def find(request: PageRequest) -> Response:
 
 
 def _path_of_code(request: PageRequest, digits: str) -> str | None:
-    """Return the page of the matter behind a submission's or a report's code."""
     if case := cases.find_by_code(request.db, code_in(digits)):
         trail = follow_case(request.db, case.id)
     else:
@@ -100,7 +94,6 @@ def _excerpt(request: PageRequest, item: ReceivedItem) -> str:
 
 
 def switch(request: PageRequest) -> Response:
-    """Turn the receiving of submissions on or off."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         operations.set_switch(tx, on=request.form.get("switch") == "on")
     return request.redirect(PATH)

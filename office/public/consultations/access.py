@@ -1,8 +1,4 @@
-"""Who may open a consultation in the office. The Office runs it, and its drafter answers.
-
-A consultation invites public comments on a draft resolution. The drafter is the unit that wrote the
-draft.
-"""
+"""Who may open a consultation in the office. The Office runs it, and its drafter answers."""
 
 from sqlalchemy import ColumnElement, Connection
 

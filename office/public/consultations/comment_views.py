@@ -1,9 +1,4 @@
-"""The pages on which comments are moderated, entered from paper, and answered.
-
-The comments are the public's on a draft resolution, each on one part: an article, an annex or the
-whole. The drafter is the unit that wrote it and answers. A view is one of the lists in `VIEWS`, and
-a submission is what a citizen sent through the portal.
-"""
+"""The pages on which comments are moderated, entered from paper, and answered."""
 
 from collections.abc import Callable
 from functools import partial
@@ -42,12 +37,10 @@ PUBLIC_VIEWS = ("unanswered", "answered")  # a drafter reads nothing that is not
 
 
 def _allowed_views(request: PageRequest) -> tuple[str, ...]:
-    """Return the names of the lists of comments that the user may open."""
     return tuple(VIEWS) if is_organizer(request) else PUBLIC_VIEWS
 
 
 def index(request: PageRequest, refusal: UserError | None = None, **values: object) -> Response:
-    """Show one page of a consultation's comments in one view, such as those that wait."""
     consultation = get_consultation(request.db, request)
     if consultation.published_at is None:
         return request.redirect(f"{PATH}/{consultation.id}/draft")
@@ -110,7 +103,6 @@ def _ticked_by_view(request: PageRequest, id: int) -> dict[str, list[CommentWith
 
 
 def act(request: PageRequest) -> Response:
-    """Approve, reject or answer the ticked comments."""
     action, view = request.form.get("act"), request.query.get("view", "")
     may_act = action == "answer" or is_organizer(request)
     if view not in _allowed_views(request) or not may_act:
@@ -170,7 +162,6 @@ def _approve_as_sent(tx: Change, request: PageRequest, chosen: list[CommentWithA
 
 
 def _reject(tx: Change, request: PageRequest, chosen: list[CommentWithAnswer]) -> None:
-    """Reject the comments for the form's reason, and notify their senders."""
     reason = read_remark(request, "reason")
     for comment in chosen:
         comments.reject(tx, comment, reason)
@@ -238,7 +229,6 @@ def _get_comment(connection: Connection, request: PageRequest) -> CommentWithAns
 
 
 def _comment_form(request: PageRequest, id: int, initial: dict[str, str]) -> CommentForm:
-    """Return the form for one comment, which offers the parts of consultation `id`."""
     form = CommentForm(request.user.language, request.form or None, initial)
     parts = queries.by_key(queries.parts_of(request.db, id))
     name_of = partial(queries.name_of, request.user.language)

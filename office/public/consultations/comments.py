@@ -1,8 +1,6 @@
 """Receives, moderates and answers comments.
 
-The comments are the public's on a draft resolution, each on one part: an article, an annex or the
-whole. A submission is what a citizen sent through the portal, which is stored encrypted. A comment
-that came on paper has none.
+A comment that came on paper has none.
 """
 
 from collections.abc import Collection
@@ -26,8 +24,6 @@ NAMED = "named"  # the detail of a submission that says that its sender wants to
 
 
 class Wording(NamedTuple):
-    """A comment's words and the name under which they would appear."""
-
     text: str
     author: str = ""
     private_name: str = ""
@@ -124,7 +120,6 @@ def drop_unused_answers(connection: Connection, consultation: int) -> None:
 
 
 def _moderated(tx: Change, state: State) -> dict[str, object]:
-    """Return the column values that record who gave a comment this state, and when."""
     return {"state": state, "moderator": tx.by.actor, "moderated_at": tx.now}
 
 

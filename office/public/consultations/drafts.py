@@ -1,8 +1,4 @@
-"""The draft resolutions on which a consultation can be opened, and their text.
-
-A consultation invites public comments on a draft. A version is one revision of the draft's
-document. A piece is a paragraph or table of its text, and a part is an article or annex.
-"""
+"""The draft resolutions on which a consultation can be opened, and their text."""
 
 from collections.abc import Sequence
 
@@ -70,7 +66,6 @@ def is_private(site: Site, session: int, item: str) -> bool:
 
 
 def title_of(version: VersionDetails) -> str:
-    """Return the title that is proposed for a consultation on this draft."""
     title = title_in(version.title)
     return text("vi", "consultations.draft_title", title=title[:1].lower() + title[1:])
 
@@ -83,13 +78,13 @@ def read_text(office: Engine, settings: Settings, version: VersionDetails) -> li
         query = select(pages.c.paragraphs).filter_by(rendition=version.rendition)
         printed = connection.scalars(query.order_by(pages.c.number)).all()
     blocks = read_word(office, settings, version) or read_pages(printed)
-    if not (pieces := extract_draft(list(map(display_block, blocks)))[1]):
+    if not (fragments := extract_draft(list(map(display_block, blocks)))[1]):
         raise UserError("consultations.no_text")
     return [
-        replace(piece, block=Picture(b"", piece.text))
-        if isinstance(piece.block, Picture)
-        else piece
-        for piece in pieces
+        replace(fragment, block=Picture(b"", fragment.text))
+        if isinstance(fragment.block, Picture)
+        else fragment
+        for fragment in fragments
     ]
 
 

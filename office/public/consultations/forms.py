@@ -1,7 +1,6 @@
 """What the office types about a consultation and its comments.
 
-A consultation invites public comments on a draft resolution. `unit` is the drafter, who answers
-them. The caller sets a form's `today`.
+`unit` is the drafter, who answers them. The caller sets a form's `today`.
 """
 
 from datetime import date

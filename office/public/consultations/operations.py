@@ -1,8 +1,4 @@
-"""Sets a consultation up, puts it on the portal, and takes it off.
-
-A consultation invites public comments on a draft resolution. The drafter is the unit that wrote it
-and answers. A piece is a paragraph or table of the text, and a part is an article or annex.
-"""
+"""Sets a consultation up, puts it on the portal, and takes it off."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -37,7 +33,7 @@ class Details(Struct, frozen=True, kw_only=True):
     about: str = ""
 
 
-def create(tx: Change, version: int, details: Details, pieces: Sequence[Piece]) -> int:
+def create(tx: Change, version: int, details: Details, fragments: Sequence[Piece]) -> int:
     """Create a consultation on a document's version, and return its id.
 
     It keeps a copy of the text, so that no later version moves a comment.
@@ -46,7 +42,7 @@ def create(tx: Change, version: int, details: Details, pieces: Sequence[Piece]) 
         raise UserError("consultations.exists")
     id: int = tx.insert(consultations, version=version, unit=details.unit, closes=details.closes)
     words = {"title": details.title, "drafter": details.drafter, "about": details.about}
-    tx.connection.execute(texts.insert().values(id=id, pieces=to_builtins(pieces), **words))
+    tx.connection.execute(texts.insert().values(id=id, pieces=to_builtins(fragments), **words))
     if queries.get(tx.connection, id, queries.MAY_BE_PUBLIC) is None:  # since it was read
         raise UserError("consultations.not_public")
     return id
@@ -66,14 +62,16 @@ def rewrite_part(tx: Change, consultation: Consultation, index: int, words: str)
     """Replace one part's text. Comments cite the parts, so this ends with publication."""
     if consultation.published_at:
         raise UserError("consultations.text_fixed")
-    pieces = queries.pieces_of(tx.connection, consultation.id)
+    fragments = queries.fragments_of(tx.connection, consultation.id)
     parts = queries.parts_of(tx.connection, consultation.id)
     start = sum(len(part.blocks) for part in parts[:index])
     typed = [Piece("", block, parts[index].annex) for block in parse_blocks(words)]
-    pieces[start : start + len(parts[index].blocks)] = typed
-    if not pieces:
+    fragments[start : start + len(parts[index].blocks)] = typed
+    if not fragments:
         raise UserError("consultations.no_text")
-    keyed = [Piece(f"p{at}", piece.block, piece.annex) for at, piece in enumerate(pieces)]
+    keyed = [
+        Piece(f"p{at}", fragment.block, fragment.annex) for at, fragment in enumerate(fragments)
+    ]
     update_text = texts.update().filter_by(id=consultation.id)
     tx.connection.execute(update_text.values(pieces=to_builtins(keyed)))
 

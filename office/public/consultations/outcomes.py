@@ -1,9 +1,4 @@
-"""What the council did with a draft. Only published results and resolutions are read.
-
-The draft is a resolution on which the public was consulted. A part is an article or annex. The
-pairs say which adopted part each part of the draft became, and a fate says whether it was kept,
-changed or dropped. An edition is the session as it was published.
-"""
+"""What the council did with a draft. Only published results and resolutions are read."""
 
 from collections.abc import Sequence
 from difflib import SequenceMatcher
@@ -102,7 +97,6 @@ class Outcomes:
         return self._issued(consultation, item) or self._voted(consultation, item)
 
     def issued(self, consultation: Consultation) -> Outcome | None:
-        """Return a draft's outcome only if its resolution is published."""
         return self._issued(consultation, self._adopted_under(consultation))
 
     def _issued(self, consultation: Consultation, item: str) -> Outcome | None:

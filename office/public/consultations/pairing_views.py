@@ -1,8 +1,4 @@
-"""The page on which the clerk confirms which consulted article became which adopted one.
-
-The consulted text is the draft resolution on which the public commented. A part is an article or an
-annex.
-"""
+"""The page on which the clerk confirms which consulted article became which adopted one."""
 
 from starlette.responses import Response
 
@@ -21,7 +17,6 @@ MAX_FIELDS = 1000  # one for each article
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the confirmed pairs of consulted and adopted parts, or else proposed ones."""
     consultation = get_consultation(request.db, request)
     parts = [part for part in queries.parts_of(request.db, consultation.id) if part.key]
     outcome = Outcomes(request.db, request.now).issued(consultation)

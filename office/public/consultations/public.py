@@ -1,8 +1,4 @@
-"""What the portal and the subscriptions may read of consultations.
-
-A consultation invites public comments on a draft resolution. A part is an article, an annex or the
-whole draft. An event is a step such as its opening or the draft's adoption.
-"""
+"""What the portal and the subscriptions may read of consultations."""
 
 from datetime import date
 
@@ -21,8 +17,6 @@ _APPROVED = comments.c.state == State.APPROVED
 
 
 class Comment(Struct, frozen=True, kw_only=True):
-    """An approved comment as the portal shows it."""
-
     id: int
     author: str  # empty unless the citizen chose to be named
     text: str
@@ -62,7 +56,6 @@ def consultation(connection: Connection, id: int) -> Consultation | None:
 
 
 def comment_counts(connection: Connection, id: int) -> dict[str, int]:
-    """Count the public comments on each part."""
     query = select(comments.c.part, func.count()).where(comments.c.consultation == id, _APPROVED)
     return {row[0]: row[1] for row in connection.execute(query.group_by(comments.c.part))}
 

@@ -1,8 +1,6 @@
 """Reads consultations and their comments, and says which drafts may be shown at all.
 
-A consultation invites public comments on a draft resolution, and its drafter answers them. A part
-is an article, an annex or the whole draft. The summary is the official paper of comments and
-answers. `SHELF` joins documents with their versions and files.
+`SHELF` joins documents with their versions and files.
 """
 
 from collections.abc import Sequence
@@ -125,18 +123,15 @@ def get(connection: Connection, id: int, *where: ColumnElement[bool]) -> Consult
     return next(iter(consultations_where(connection, consultations.c.id == id, *where)), None)
 
 
-def pieces_of(connection: Connection, id: int) -> list[Piece]:
-    """Return the paragraphs and tables of a consultation's copy of the draft."""
+def fragments_of(connection: Connection, id: int) -> list[Piece]:
     return convert(connection.scalar(select(texts.c.pieces).filter_by(id=id)) or [], list[Piece])
 
 
 def parts_of(connection: Connection, id: int) -> list[Part]:
-    """Return a consultation's text, split into articles and annexes."""
-    return split(pieces_of(connection, id))
+    return split(fragments_of(connection, id))
 
 
 def by_key(parts: Sequence[Part]) -> dict[str, Part]:
-    """Return by key the parts that take comments, the whole draft first."""
     return {part.key: part for part in (WHOLE_DRAFT, *parts) if part.key}
 
 

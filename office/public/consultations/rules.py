@@ -1,8 +1,4 @@
-"""Splits a draft into the parts that take comments, and says what became of each.
-
-The draft is a resolution on which the public is consulted. A piece is one paragraph or table of its
-text. A pair is a part of the draft and the part of the adopted resolution that it became.
-"""
+"""Splits a draft into the parts that take comments, and says what became of each."""
 
 import re
 from collections import Counter
@@ -84,11 +80,11 @@ class Fate(Struct, frozen=True):
 WHOLE_DRAFT = Part(GENERAL)
 
 
-def split(pieces: Sequence[Piece]) -> list[Part]:
+def split(fragments: Sequence[Piece]) -> list[Part]:
     """Return a text's parts in order. An article's key is its number, unless that came before."""
     parts: list[Part] = []
     others = count(1)
-    for article, run in _runs(pieces):
+    for article, run in _runs(fragments):
         annex = run[0].annex
         if article and not annex and all(part.key != article for part in parts):
             key = article
@@ -96,38 +92,38 @@ def split(pieces: Sequence[Piece]) -> list[Part]:
             key = f"part-{next(others)}"
         else:
             key = ""
-        parts.append(Part(key, tuple(piece.block for piece in run), article, annex))
+        parts.append(Part(key, tuple(fragment.block for fragment in run), article, annex))
     return parts
 
 
-def _runs(pieces: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
-    """Group consecutive pieces by article or annex. Yield each group after its article's number."""
-    units = units_of(pieces)
+def _runs(fragments: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
+    """Yield the consecutive fragments of each article or annex, after the article's number."""
+    units = units_of(fragments)
     article, run = "", list[Piece]()
-    for piece in pieces:
-        unit = units[piece.key]
-        if article and len(run) == 1 and _is_title(run[0]) and ENACTED.match(piece.text):
-            run.append(piece)  # the enacting clause is the whole of the last article
+    for fragment in fragments:
+        unit = units[fragment.key]
+        if article and len(run) == 1 and _is_title(run[0]) and ENACTED.match(fragment.text):
+            run.append(fragment)  # the enacting clause is the whole of the last article
             continue
-        begins = unit.level == 1 or _begins_annex(piece, run)
-        if run and (begins or unit.place.article != article or piece.annex != run[0].annex):
+        begins = unit.level == 1 or _begins_annex(fragment, run)
+        if run and (begins or unit.place.article != article or fragment.annex != run[0].annex):
             yield article, run
             run = []
         article = unit.place.article
-        run.append(piece)
+        run.append(fragment)
     if run:
         yield article, run
 
 
-def _begins_annex(piece: Piece, before: Sequence[Piece]) -> bool:
-    """Return whether a piece is an annex's label, its title, or the signature below it.
+def _begins_annex(fragment: Piece, before: Sequence[Piece]) -> bool:
+    """Return whether a fragment is an annex's label, its title, or the signature below it.
 
     A title that follows a label begins nothing new.
     """
     labelled = before and _ANNEX_LABEL.fullmatch(before[-1].text)
-    titled = _ANNEX_TITLE.match(piece.text) and not labelled
-    signed = piece.text.startswith(_RECIPIENTS)
-    return piece.annex and bool(titled or signed or _ANNEX_LABEL.fullmatch(piece.text))
+    titled = _ANNEX_TITLE.match(fragment.text) and not labelled
+    signed = fragment.text.startswith(_RECIPIENTS)
+    return fragment.annex and bool(titled or signed or _ANNEX_LABEL.fullmatch(fragment.text))
 
 
 def _is_annex(run: Sequence[Piece]) -> bool:
@@ -135,15 +131,14 @@ def _is_annex(run: Sequence[Piece]) -> bool:
     return not (run[0].text.startswith(_RECIPIENTS) or all(map(_is_heading, run)))
 
 
-def _is_title(piece: Piece) -> bool:
-    """Return whether a piece has the style of a heading, as an article's title does."""
-    return isinstance(piece.block, Paragraph) and piece.block.style is Style.HEADING
+def _is_title(fragment: Piece) -> bool:
+    return isinstance(fragment.block, Paragraph) and fragment.block.style is Style.HEADING
 
 
-def _is_heading(piece: Piece) -> bool:
-    """Return whether a piece is centred, in brackets, or a chapter's heading."""
-    centred = isinstance(piece.block, Paragraph) and piece.block.style is Style.CENTRED
-    return centred or piece.text.startswith(("(", "Chương "))
+def _is_heading(fragment: Piece) -> bool:
+    """Return whether a fragment is centred, in brackets, or a chapter's heading."""
+    centred = isinstance(fragment.block, Paragraph) and fragment.block.style is Style.CENTRED
+    return centred or fragment.text.startswith(("(", "Chương "))
 
 
 def adopted_parts(paper: Official) -> list[Part]:

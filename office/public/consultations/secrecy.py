@@ -1,8 +1,4 @@
-"""Erases a consultation whose draft turns out to be a state secret. Its comments quote it.
-
-A consultation invites public comments on a draft resolution. Its summary is the official paper of
-the comments and their answers.
-"""
+"""Erases a consultation whose draft turns out to be a state secret. Its comments quote it."""
 
 from collections.abc import Collection
 
@@ -24,7 +20,6 @@ from office.sessions.documents.tables import documents, renditions, versions
 
 
 def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:
-    """Erase the consultations on the drafts of items that have become state secrets."""
     _erase_where(tx, (documents.c.session == session) & documents.c.item.in_(items))
 
 

@@ -1,8 +1,4 @@
-"""Writes the official summary of comments and answers, and files it beside the draft.
-
-The comments are the public's on a draft resolution, each on one part: an article, an annex or the
-whole. A verdict says whether the drafter accepted a comment.
-"""
+"""Writes the official summary of comments and answers, and files it beside the draft."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -81,7 +77,6 @@ class Summary(Struct, frozen=True):
 
 
 def summarise(connection: Connection, settings: Settings, consultation: Consultation) -> Summary:
-    """Build the summary of a consultation's approved comments and their answers."""
     id = consultation.id
     approved = queries.comments_on(connection, id, comments.c.state == State.APPROVED)
     parts = queries.by_key(queries.parts_of(connection, id))
@@ -102,7 +97,6 @@ def summarise(connection: Connection, settings: Settings, consultation: Consulta
 def _introduction(
     consultation: Consultation, approved: Sequence[CommentWithAnswer], rejected: int
 ) -> Iterator[str]:
-    """Yield the opening paragraphs: the period, and the comments by channel and verdict."""
     period = {"first": format_value(consultation.opens), "last": format_value(consultation.closes)}
     yield say(
         "consultations.paper_period",

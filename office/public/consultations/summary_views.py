@@ -1,7 +1,4 @@
-"""The page on which the summary is read, downloaded and published.
-
-The summary is the official paper of the public's comments on a draft, and of their answers.
-"""
+"""The page on which the summary is read, downloaded and published."""
 
 from io import BytesIO
 
@@ -24,7 +21,6 @@ from office.text.official.files import MAKERS
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the summary as it would read now, and whether the portal has that version."""
     summary = _get_summary(request.db, request)
     filed = queries.summary_of(request.db, summary.consultation)
     current = is_published(request.db, summary)
@@ -38,7 +34,6 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Download the summary as it would read now, in the format that the address names."""
     if (kind := request.path["format"]) not in MAKERS:
         raise NotFound
     summary = _get_summary(request.db, request)

@@ -1,9 +1,4 @@
-"""Comments that wait for moderation or an answer, and summaries that are due.
-
-A consultation invites public comments on a draft resolution. Its `unit` answers them, or the Office
-if it has none. The summary is the official paper of comments and answers. Pairing says which
-adopted article each article of the draft became.
-"""
+"""Comments that wait for moderation or an answer, and summaries that are due."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -46,8 +41,6 @@ _WORK: Select[Any] = select(
 
 
 class OpenWork(Record, frozen=True):
-    """A public consultation with the number of its comments that wait at each step."""
-
     id: int
     unit: int | None
     closes: date
@@ -86,7 +79,6 @@ def has_any(request: PageRequest) -> bool:
 
 
 def count(request: PageRequest) -> int:
-    """Count the comments that this user has to moderate or answer."""
     if is_organizer(request):
         return sum(
             work.waiting + (0 if work.unit else work.unanswered) for work in _work_of(request)
@@ -95,7 +87,6 @@ def count(request: PageRequest) -> int:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos: moderate, answer, publish the summary, and pair the adopted articles."""
     t, organizer = partial(text, request.user.language), is_organizer(request)
     all_work = _work_of(request)
     for work in all_work:

@@ -1,9 +1,4 @@
-"""What a commenter reads under their code, and the erasure of their comment.
-
-A citizen who comments on a draft resolution gets a code with which to follow that submission on the
-portal. A part is the article or annex that the comment is on, and the summary is the official paper
-of all comments and answers.
-"""
+"""What a commenter reads under their code, and the erasure of their comment."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -32,7 +27,6 @@ from office.public.submissions.tracks import Status, Step, Track
 def _status(
     connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
-    """Return the state and the steps that a commenter reads under their code."""
     t = partial(text, language)
     comment = queries.find_comment_by_submission(connection, submission.id)
     consultation = queries.get(connection, comment.consultation, SHOWN) if comment else None
@@ -54,7 +48,6 @@ def _status(
 def _comment_steps(
     connection: Connection, consultation: Consultation, comment: CommentWithAnswer, language: str
 ) -> Iterator[Step]:
-    """Yield what happened to the comment itself: received, moderated and answered."""
     t = partial(text, language)
     part = queries.by_key(queries.parts_of(connection, consultation.id))[comment.part]
     about = f"{consultation.title} · {queries.name_of(language, part)}"

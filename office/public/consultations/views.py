@@ -1,8 +1,4 @@
-"""The list of consultations, and the pages on which the Office prepares and publishes one.
-
-A consultation invites public comments on a draft resolution. A part is an article or annex. A gap
-is a picture, equation or the like that could not be carried over from the draft's file.
-"""
+"""The list of consultations, and the pages on which the Office prepares and publishes one."""
 
 from datetime import timedelta
 from functools import partial
@@ -33,7 +29,6 @@ from office.text.privacy.detection import require_confirmation
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
-    """Render one of this package's templates with the values that they all use."""
     shared = {
         "name_of": partial(queries.name_of, request.user.language),
         "written": format_value,
@@ -51,7 +46,6 @@ def index(request: PageRequest) -> Response:
 
 
 def new(request: PageRequest) -> Response:
-    """Show and save the form that opens a consultation on a draft resolution."""
     site, t = request.site, partial(text, request.user.language)
     defaults = None if request.form else {"closes": request.today + timedelta(days=USUAL_DAYS)}
     form = NewForm(request.user.language, request.form or None, defaults)
@@ -73,8 +67,10 @@ def new(request: PageRequest) -> Response:
     version = offered[int(form.version.data)]
     details = _details(request, form, drafts.title_of(version))
     try:
-        pieces = drafts.read_text(site.office, site.auth.settings, version)
-        id = run_idempotent(request, lambda tx: operations.create(tx, version.id, details, pieces))
+        fragments = drafts.read_text(site.office, site.auth.settings, version)
+        id = run_idempotent(
+            request, lambda tx: operations.create(tx, version.id, details, fragments)
+        )
     except UserError as error:
         return page(request, "new", form=form, refusal=error)
     return request.redirect(f"{PATH}/{id}/draft")
@@ -132,7 +128,6 @@ def _details(request: PageRequest, form: NewForm | DetailsForm, title: str) -> o
 
 
 def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the text split into articles, as the public gets it."""
     consultation = get_consultation(request.db, request)
     parts, words = (
         queries.parts_of(request.db, consultation.id),
@@ -157,7 +152,6 @@ def draft(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Publish, withdraw or delete a consultation."""
     action = request.form.get("act", "")
 
     def work(tx: Change) -> int:
@@ -199,11 +193,10 @@ def _check_publication(
 
 
 def _public_words(connection: Connection, consultation: Consultation) -> list[str]:
-    """Return every text of a consultation that the portal would show."""
     return [
         consultation.title,
         consultation.about,
-        *(piece.text for piece in queries.pieces_of(connection, consultation.id)),
+        *(fragment.text for fragment in queries.fragments_of(connection, consultation.id)),
     ]
 
 

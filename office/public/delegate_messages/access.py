@@ -1,8 +1,4 @@
-"""Loads the message that a request may open, and what the pages show of it.
-
-A message is a submission that a voter sent to one delegate through the portal. A protected message
-is set aside as a possible denunciation.
-"""
+"""Loads the message that a request may open, and what the pages show of it."""
 
 from datetime import date
 from typing import Any, NamedTuple
@@ -31,8 +27,6 @@ CLERKS = frozenset({Role.ADMINISTRATOR, Role.CLERK})
 
 
 class OpenedMessage(NamedTuple):
-    """A message with its decrypted content, as the pages show it."""
-
     stored: ReceivedMessage
     content: store.Content  # empty if it is protected or erased
     received: date
@@ -45,7 +39,6 @@ def seal_of(request: PageRequest) -> Key:
 
 
 def readable_by_delegate(request: PageRequest) -> ColumnElement[bool]:
-    """Return the SQL condition for the messages that the signed-in delegate may read."""
     mine = messages.c.delegate == delegate_key(request.session.person)
     return mine & messages.c.state.in_(WITH_DELEGATE)
 
@@ -72,14 +65,12 @@ def open_message(request: PageRequest, message: ReceivedMessage) -> OpenedMessag
 
 
 def page_of(request: PageRequest, query: Select[Any]) -> dict[str, Any]:
-    """Return the requested page of a list, as values for its template."""
     rows, paginator = paginate(request.db, request, query)
     listed = [open_message(request, message) for message in map(ReceivedMessage.from_row, rows)]
     return {"messages": listed, "paginator": paginator}
 
 
 def details(request: PageRequest, message: ReceivedMessage) -> dict[str, Any]:
-    """Return one message with its files and history, as values for its template."""
     settings, language = request.site.auth.settings, request.user.language
     steps = history(request.db, settings, message, language, request.now)
     files = () if message.state == State.PROTECTED else files_of(request.db, message.id)

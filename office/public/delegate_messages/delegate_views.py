@@ -1,7 +1,4 @@
-"""A delegate reads voters' messages, and answers them or takes them up as petitions.
-
-A protected message is set aside as a possible denunciation.
-"""
+"""A delegate reads voters' messages, and answers them or takes them up as petitions."""
 
 from functools import partial
 
@@ -23,7 +20,6 @@ from office.text.privacy.forms import may_send
 
 
 def list_page(request: PageRequest) -> Response:
-    """List a delegate's messages: first those owed, oldest first, then the rest, newest first."""
     owed = messages.c.state.in_(OWED)
     position = case((owed, messages.c.id), else_=-messages.c.id)
     query = MESSAGES.where(access.readable_by_delegate(request)).order_by(owed.desc(), position)
@@ -34,7 +30,6 @@ def list_page(request: PageRequest) -> Response:
 
 
 def message_page(request: PageRequest) -> Response:
-    """Show a message, or send the delegate's answer to it."""
     form = AnswerForm(request.user.language, request.form or None)
 
     def answer(tx: Change) -> int | None:
@@ -55,7 +50,6 @@ def message_page(request: PageRequest) -> Response:
 
 
 def petition(request: PageRequest) -> Response:
-    """Show the form that turns a message into a petition, or submit it."""
     if not module_on("petitions"):
         raise NotFound
     form, seal = PetitionForm(request.user.language, request.form or None), access.seal_of(request)
@@ -82,8 +76,6 @@ def petition(request: PageRequest) -> Response:
 
 
 def protect(request: PageRequest) -> Response:
-    """Set a message aside as a possible denunciation."""
-
     def work(tx: Change) -> bool:
         operations.protect(tx, access.get_own(tx.connection, request))
         return True

@@ -1,7 +1,6 @@
 """The forms that answer a voter's message to a delegate or take it up, and the settings.
 
-To take it up is to make it a petition, or a question for a session. `PlanForm` drafts a question
-while no session can receive it.
+`PlanForm` drafts a question while no session can receive it.
 """
 
 from collections.abc import Callable
@@ -30,7 +29,6 @@ class TakingUpForm(ScreenedForm):
     """Takes a voter's words into a permanent record."""
 
     def mask(self, without_sender: Callable[[str], str]) -> None:
-        """Mask the voter in the texts, so that only other flagged parts need the tick."""
         for field in self.screened_fields():
             field.data = without_sender(field.data or "")
 

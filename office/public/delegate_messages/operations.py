@@ -1,10 +1,4 @@
-"""Delivers a message, and records what the delegate or the Office does with it.
-
-A message is a submission that a voter sent to one delegate through the portal. The submission's
-track is the procedure that handles it, and closing it starts its retention period. To take a
-message up is to make it a petition, or a question for a session. A delegate's key is the id of
-their public page. To seal is to encrypt.
-"""
+"""Delivers a message, and records what the delegate or the Office does with it."""
 
 from collections.abc import Collection
 from datetime import timedelta

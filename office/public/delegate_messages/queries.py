@@ -1,9 +1,4 @@
-"""Reads the switch, the delegates who can be written to, and their messages.
-
-A message is a submission that a voter sent to one delegate through the portal. The submission's
-track is the procedure that handles it. A delegate's key is the id of their public page. A protected
-message is set aside as a possible denunciation. The switch says whether voters can write.
-"""
+"""Reads the switch, the delegates who can be written to, and their messages."""
 
 from datetime import date
 from typing import NamedTuple
@@ -103,7 +98,6 @@ def steps_of(connection: Connection, message: int) -> list[MessageStep]:
 
 
 def overdue(today: date) -> ColumnElement[bool]:
-    """Return the SQL condition for the messages that wait beyond their deadline."""
     return (messages.c.state == State.WAITING) & (messages.c.due < today)
 
 

@@ -1,11 +1,6 @@
-"""A delegate turns a message into a question form, now or once a session takes questions.
-
-The message is from a voter. A question form is a written question that is handed in to a session,
-for a respondent (an office holder). Until then the question is a planned draft.
-"""
+"""A delegate turns a message into a question form, now or once a session takes questions."""
 
 from functools import partial
-from typing import Any
 
 from starlette.responses import Response
 
@@ -38,7 +33,6 @@ def receiving_session(request: PageRequest) -> SessionContext | None:
 
 
 def question(request: PageRequest) -> Response:
-    """Show the form that turns a message into a question, or submit it."""
     session, refusal = receiving_session(request), None
     message = access.get_own(request.db, request)
     proposed = None if request.form else _proposed(request, message)
@@ -51,7 +45,8 @@ def question(request: PageRequest) -> Response:
     form.mask(partial(operations.without_sender, access.seal_of(request), message))
     if request.form and form.accepted():
         try:
-            _take_up(request, message, session, form.data)
+            typed = form.data
+            _take_up(request, message, session, typed.get("to"), typed["topic"], typed["text"])
             return request.redirect(f"{OWN_PATH}/{message.id}?saved")
         except UserError as error:
             refusal = error
@@ -69,13 +64,14 @@ def _take_up(
     request: PageRequest,
     message: ReceivedMessage,
     session: SessionContext | None,
-    data: dict[str, Any],
+    to: str | None,
+    topic: str,
+    text: str,
 ) -> None:
     """Save the question as a draft, and hand it to the session if a respondent was chosen.
 
     The draft comes first, so that nothing is lost if the session refuses the form.
     """
-    topic, text = data["topic"], data["text"]
 
     def plan(tx: Change) -> bool:
         current = access.get_own(tx.connection, request)
@@ -83,10 +79,8 @@ def _take_up(
         return True
 
     run_idempotent(request, plan)
-    if session and data["to"] and message.state != State.QUESTION:
-        form = _hand_in(
-            request, session.number, AskInWriting(to=data["to"], topic=topic, text=text)
-        )
+    if session and to and message.state != State.QUESTION:
+        form = _hand_in(request, session.number, AskInWriting(to=to, topic=topic, text=text))
         with change(request.site.office, request.acting_user, request.now) as tx:
             current = access.get_own(tx.connection, request)
             if current.question != form:  # else a double click has recorded it

@@ -1,8 +1,4 @@
-"""The states of a message, and when its delegate is reminded.
-
-A message is a submission that a voter sent to one delegate through the portal. To take it up is to
-make it a petition, or a question for a session.
-"""
+"""The states of a message, and when its delegate is reminded."""
 
 from datetime import date
 from enum import StrEnum, auto

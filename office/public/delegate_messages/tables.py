@@ -1,8 +1,4 @@
-"""Who owes an answer to which submission. All words are sealed, in tables that are not logged.
-
-A message is a submission that a voter sent to one delegate through the portal. Sealed means
-encrypted.
-"""
+"""Who owes an answer to which submission. All words are sealed, in tables that are not logged."""
 
 from datetime import date
 
@@ -79,8 +75,6 @@ steps = Table(
 
 
 class MessageStep(Record, frozen=True):
-    """One event in a message's history."""
-
     stored_in = steps
 
     id: int

@@ -1,8 +1,4 @@
-"""To-dos: a delegate's messages to answer, and those that the Office must look after.
-
-The messages are from voters. A planned question is one that a delegate has drafted from a message,
-and no session has received yet. A protected message is set aside as a possible denunciation.
-"""
+"""To-dos: a delegate's messages to answer, and those that the Office must look after."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -26,8 +22,6 @@ from office.public.delegate_messages.tables import messages
 
 
 class OpenMessage(Record, frozen=True):
-    """The columns of an open message that the clerk's to-dos need."""
-
     state: str
     delegate: str
     due: date

@@ -1,8 +1,4 @@
-"""Writes the status that the voter who holds a message's code reads.
-
-A message is a submission that a voter sent to one delegate through the portal. A track is the
-procedure that handles a submission, and the code is the look-up number on the voter's receipt.
-"""
+"""Writes the status that the voter who holds a message's code reads."""
 
 from functools import partial
 

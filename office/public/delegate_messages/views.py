@@ -1,8 +1,6 @@
 """The Office tracks messages to delegates, and steps in where a delegate cannot answer.
 
-A message is a submission that a voter sent to one delegate through the portal. A protected message
-is set aside as a possible denunciation. Only a clerk with the permit to see denouncers may give it
-back to a delegate.
+Only a clerk with the permit to see denouncers may give it back to a delegate.
 """
 
 from functools import partial
@@ -25,7 +23,6 @@ from office.text.privacy.forms import may_send
 
 
 def list_page(request: PageRequest) -> Response:
-    """Show the messages of the chosen tab, with the form for the settings."""
     departed = queries.departed_with_messages(request.db, request.now)
     views = {
         "open": messages.c.state.in_(OPEN),
@@ -49,7 +46,6 @@ def list_page(request: PageRequest) -> Response:
 
 
 def message_page(request: PageRequest) -> Response:
-    """Show a message, or send the Office's answer to it."""
     form = AnswerForm(request.user.language, request.form or None)
 
     def answer(tx: Change) -> int | None:
@@ -96,8 +92,6 @@ def deliver(request: PageRequest) -> Response:
 
 
 def protect(request: PageRequest) -> Response:
-    """Set a message aside as a possible denunciation."""
-
     def work(tx: Change) -> int:
         message = access.get_any(tx.connection, request)
         operations.protect(tx, message)

@@ -1,13 +1,8 @@
-"""Logs a search by sender, and replaces a code or a report's link.
-
-A code is the number with which a citizen looks up their submission. The reporter of a local problem
-has a secret link instead. A match is a submission or reporter that the search found, and a look is
-a logged viewing of their identity.
-"""
+"""Logs a search by sender, and replaces a code or a report's link."""
 
 import secrets
 
-from sqlalchemy import Connection
+from sqlalchemy import ColumnElement, Connection
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
@@ -50,33 +45,32 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
     """Replace a match's code or link, and notify its sender. The old one stops working."""
     if PROVES[check] not in match.fields:
         raise UserError("lost_codes.not_proven")
-    subject = match.subject
-    record_reissue(tx, subject.name, check)
-    if subject.kind == subjects.REPORTER:
-        _replace_key(tx, id=subject.id)
-        post_message(tx.connection, settings, subject.id, "reissued", tx.now)
+    target = match.target
+    record_reissue(tx, target.name, check)
+    if target.kind == subjects.REPORTER:
+        _replace_key(tx, reporters.c.id == target.id)
+        post_message(tx.connection, settings, target.id, "reissued", tx.now)
         return
-    item = queries.find(tx.connection, subject.id)
+    item = queries.find(tx.connection, target.id)
     if item and item.reporter_key:  # the old receipt also opened the report
-        key = _replace_key(tx, feedback=item.feedback, decides=True)
+        key = _replace_key(tx, (reporters.c.feedback == item.feedback) & reporters.c.decides)
         inbox.update(tx, item, reporter_key=store.key_of(settings).seal(key.encode()))
-    tell_sender(tx.connection, settings, subject.id, tx.now, REISSUED)
+    tell_sender(tx.connection, settings, target.id, tx.now, REISSUED)
 
 
-def code_or_link(connection: Connection, settings: Settings, subject: RequestSubject) -> str:
-    """Return a submission's current code, or a reporter's current link."""
-    if subject.kind == subjects.SUBMISSION:
-        return current_code(connection, settings, subject.id)
-    reporter = cases.get_reporter(connection, subject.id)
+def code_or_link(connection: Connection, settings: Settings, target: RequestSubject) -> str:
+    if target.kind == subjects.SUBMISSION:
+        return current_code(connection, settings, target.id)
+    reporter = cases.get_reporter(connection, target.id)
     return link_url(settings, cases.get_case(connection, reporter.feedback).code, reporter)
 
 
-def _replace_key(tx: Change, **reporter: object) -> str:
+def _replace_key(tx: Change, which: ColumnElement[bool]) -> str:
     """Give the matching reporter a new key, and return it.
 
     The phone's key, the link and a counter's slip all depend on it, so they stop working.
     """
     key = secrets.token_hex(16)
-    update = reporters.update().filter_by(**reporter)
+    update = reporters.update().where(which)
     tx.connection.execute(update.values(key=digest_of(key)))
     return key

@@ -1,8 +1,4 @@
-"""Tells the clerk who decides on an erasure what else its sender has sent.
-
-A subject is what a request about personal data concerns: a submission or a reporter, named like
-`submission:12`. A protected one belongs to a denouncer. A letter is a complaint or denunciation.
-"""
+"""Tells the clerk who decides on an erasure what else its sender has sent."""
 
 from sqlalchemy import Connection
 
@@ -26,33 +22,33 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
     A denunciation is never listed and gets no list, since either would point at its sender.
     """
     settings = request.site.auth.settings
-    subject = subjects.load(request.db, name)
-    if subject is None or _may_be_protected(request.db, subject):
+    target = subjects.load(request.db, name)
+    if target is None or _may_be_protected(request.db, target):
         return None
-    sender = sender_of(request.db, settings, subject.kind, subject.id).own
+    sender = sender_of(request.db, settings, target.kind, target.id).own
     wanted = Contact(name=sender.name, phone=sender.phone, email=sender.email)
     matches = search.by_sender(request.db, settings, wanted) if wanted != Contact() else []
-    same = {name, *_submitted_as(request.db, subject)}
-    others = (match for match in matches if match.subject.name not in same)
+    same = {name, *_submitted_as(request.db, target)}
+    others = (match for match in matches if match.target.name not in same)
     return [match for match in others if not match.protected_writer] or None
 
 
-def _may_be_protected(connection: Connection, subject: RequestSubject) -> bool:
-    """Return whether a subject is protected, or is a report that has become a letter."""
-    if subject.kind == subjects.SUBMISSION:
-        return queries.is_protected(connection, subject.id)
-    case = cases.get_reporter(connection, subject.id).feedback
+def _may_be_protected(connection: Connection, target: RequestSubject) -> bool:
+    """Return whether a target is protected, or is a report that has become a letter."""
+    if target.kind == subjects.SUBMISSION:
+        return queries.is_protected(connection, target.id)
+    case = cases.get_reporter(connection, target.id).feedback
     return bool(follow_case(connection, case).letters)
 
 
-def _submitted_as(connection: Connection, subject: RequestSubject) -> list[str]:
+def _submitted_as(connection: Connection, target: RequestSubject) -> list[str]:
     """Return the submissions from which a report was made.
 
     Erasing a report's first reporter also erases the submission that it was made from.
     """
-    if subject.kind == subjects.SUBMISSION:
+    if target.kind == subjects.SUBMISSION:
         return []
-    reporter = cases.get_reporter(connection, subject.id)
+    reporter = cases.get_reporter(connection, target.id)
     made = queries.ITEMS.where(items.c.feedback == reporter.feedback)
     found = fetch_all(connection, ReceivedItem, made) if reporter.decides else []
     return [subjects.name_of(subjects.SUBMISSION, item.id) for item in found]

@@ -1,10 +1,4 @@
-"""Finds submissions and reports by their sender. There is no index of senders to leak.
-
-A subject names a submission or a reporter, like `submission:12`. A writer is the encrypted identity
-of a person in the register of letters (complaints and denunciations). It is protected if they are a
-denouncer, and each look at them is logged. `decides` marks the first reporter, who alone says
-whether the case is solved.
-"""
+"""Finds submissions and reports by their sender. There is no index of senders to leak."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -29,9 +23,7 @@ from office.public.submissions.tables import Submission, submissions
 
 
 class Match(NamedTuple):
-    """A submission or a reporter whose contact agrees with the one searched for."""
-
-    subject: RequestSubject
+    target: RequestSubject
     at: int
     fields: list[str]  # those that agree
     protected_writer: int | None
@@ -45,7 +37,6 @@ def by_sender(connection: Connection, settings: Settings, wanted: Contact) -> li
 
 
 def _submissions(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
-    """Yield the submissions whose contact agrees with `wanted`, decrypting each in turn."""
     seal = store.key_of(settings)
     intact = select(submissions).where(submissions.c.content.is_not(None))
     for submission in fetch_all(connection, Submission, intact):
@@ -55,13 +46,13 @@ def _submissions(connection: Connection, settings: Settings, wanted: Contact) ->
         sent = store.content_of(connection, settings, submission)
         fields = _agreeing(wanted, Contact(name=sent.name, phone=sent.phone, email=sent.email))
         name = subjects.name_of(subjects.SUBMISSION, submission.id)
-        if not (fields and (subject := subjects.load(connection, name))):
+        if not (fields and (target := subjects.load(connection, name))):
             continue
         item = queries.find(connection, submission.id)
         writer = queries.protected_writer(connection, item) if item else None
         # A message that is only set aside has no writer yet for whom to log a look.
         if writer or not queries.is_protected(connection, submission.id):
-            yield Match(subject, submission.at, fields, writer)
+            yield Match(target, submission.at, fields, writer)
 
 
 def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
@@ -83,11 +74,11 @@ def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Ite
         if contact == Contact():  # it has moved to the letter, or is protected there
             for letter in follow_case(connection, reporter.feedback).own_letters:
                 fields = fields or identities.compare(letter.writer, as_writer)
-        if fields and (subject := subjects.load(connection, name)):
+        if fields and (target := subjects.load(connection, name)):
             letters = follow_case(connection, reporter.feedback).letters
             writers = identities.shown(letter.writer for letter in letters).values()
             protected = next((writer.id for writer in writers if writer.protected), None)
-            yield Match(subject, reporter.at, fields, protected, reporter.feedback)
+            yield Match(target, reporter.at, fields, protected, reporter.feedback)
 
 
 def _agreeing(wanted: Contact, given: Contact) -> list[str]:

@@ -1,7 +1,6 @@
 """One page to find a sender, reissue a code and read the log. Names are only ever posted.
 
-A code is the number with which a citizen looks up what they sent. Only a clerk with the permit
-finds denouncers. A look is a logged viewing of a sender's identity.
+Only a clerk with the permit finds denouncers.
 """
 
 from sqlalchemy import select
@@ -75,19 +74,17 @@ def _search(request: PageRequest) -> list[Match]:
 def _reissue(request: PageRequest, matches: list[Match]) -> dict[str, str]:
     """Replace the code of the chosen match, and return the new one with any QR code."""
     settings, check = request.site.auth.settings, request.form.get("identity_check", "")
-    match = next(
-        (found for found in matches if found.subject.name == request.form["subject"]), None
-    )
+    match = next((found for found in matches if found.target.name == request.form["subject"]), None)
     if match is None or check not in operations.PROVES:
         raise UserError("lost_codes.not_proven")
-    subject = match.subject
+    target = match.target
 
     def work(tx: Change) -> int:
         operations.reissue(tx, settings, match, IdentityCheck(check))
-        return count_reissues(tx.connection, subject.name)
+        return count_reissues(tx.connection, target.name)
 
     count = run_idempotent(request, work)
-    if count != count_reissues(request.db, subject.name):
+    if count != count_reissues(request.db, target.name):
         raise UserError("lost_codes.replaced_again")
-    code = operations.code_or_link(request.db, settings, subject)
-    return {"code": code, "qr": qr_data_uri(code) if subject.kind == REPORTER else ""}
+    code = operations.code_or_link(request.db, settings, target)
+    return {"code": code, "qr": qr_data_uri(code) if target.kind == REPORTER else ""}

@@ -1,7 +1,4 @@
-"""The editor's page, and the requests that its script makes.
-
-The editor writes news articles and the portal's standing pages, such as the one on complaints.
-"""
+"""The editor's page, and the requests that its script makes."""
 
 from functools import partial
 
@@ -23,14 +20,13 @@ from office.public.news import markup, operations
 from office.public.news.photos import Resized, read_photos, resize, save_photo
 from office.public.news.public import CATEGORIES, NEWS, PAGES
 from office.public.news.queries import PATH, get_draft
+from office.public.news.tables import ArticleText
 
 LONGEST_SOURCE = 2_000_000  # Word's HTML is mostly styles
 LONGEST_BODY = 200_000
 
 
 class BodyField(LongTextField):
-    """An article's text as HTML, which is cleaned when it is parsed."""
-
     longest = LONGEST_SOURCE
 
     def tidy(self, raw_value: str) -> str:
@@ -65,12 +61,13 @@ FORMS = {NEWS: ArticleForm, PAGES: PageForm}
 
 
 def new(request: PageRequest) -> Response:
-    """Show or save the form for a new article or, with `?kind=pages`, a standing page."""
     kind = PAGES if request.query.get("kind") == PAGES else NEWS
     build = partial(FORMS[kind], request.user.language, request.form or None)
 
     def save(tx: Change, form: Form) -> int:
-        return operations.create(tx.connection, kind, tx.now, editor=tx.by.actor, **form.data)
+        return operations.create(
+            tx.connection, kind, tx.now, ArticleText(**form.data), editor=tx.by.actor
+        )
 
     if id := save_form(request, lambda _: build(), save):
         return request.redirect(f"{PATH}/{id}")
@@ -79,7 +76,6 @@ def new(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save the form of an existing draft."""
     id = parse_id(request.path["id"])
 
     def build(connection: Connection) -> Form:
@@ -87,7 +83,7 @@ def edit(request: PageRequest) -> Response:
         return FORMS[draft.kind](request.user.language, request.form or None, draft.as_dict())
 
     def save(tx: Change, form: Form) -> int:
-        operations.edit(tx, get_draft(tx.connection, id), form.data)
+        operations.edit(tx, get_draft(tx.connection, id), ArticleText(**form.data))
         return id
 
     if save_form(request, build, save):
@@ -111,7 +107,6 @@ def paste(request: PageRequest) -> Response:
 
 
 def add_photo(request: PageRequest) -> Response:
-    """Store an uploaded photo, and return its address for the editor."""
     try:
         resized = apart(Resized, resize, request.upload.content if request.upload else b"")
         file = save_photo(request.site.office, request.site.auth.settings, resized, request.now)

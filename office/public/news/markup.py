@@ -141,7 +141,6 @@ def _drop_empty(body: HtmlElement) -> None:
 
 
 def _digest(image: HtmlElement) -> str:
-    """Return the hash that names a photo's stored file, from the image's address."""
     return str(image.get("src")).removeprefix(f"{PHOTOS}/").removesuffix(".jpg")
 
 
@@ -159,7 +158,6 @@ def _parse(html: str) -> HtmlElement:
 
 
 def _serialize(body: HtmlElement) -> str:
-    """Return the HTML inside an element."""
     from lxml.html import tostring
 
     return escape(body.text or "") + "".join(tostring(child, encoding="unicode") for child in body)

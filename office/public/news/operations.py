@@ -1,12 +1,8 @@
-"""Takes a working copy from its first words to the portal.
+"""Takes a working copy from its first words to the portal."""
 
-A working copy is the editable draft of a news article or a standing page. Approving it stores an
-edition: an unchangeable version that the portal shows. A ready page is a standing page that is
-drafted from the office's data.
-"""
+from collections.abc import Collection, Iterable
 
-from collections.abc import Collection, Iterable, Mapping
-
+from msgspec.structs import asdict
 from sqlalchemy import Connection, select
 
 from hub.errors import UserError
@@ -17,7 +13,7 @@ from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
 from office.public.news.public import PAGES
 from office.public.news.queries import PATH, article_of, edition_key, edition_of, is_on_portal
-from office.public.news.tables import ArticleDraft, State, drafts
+from office.public.news.tables import ArticleDraft, ArticleText, State, drafts
 from office.public.publishing import editions
 from office.public.publishing.secrecy import refuse_secrets
 
@@ -27,9 +23,18 @@ _BLANK: dict[str, object] = {
 }  # fmt: skip
 
 
-def create(connection: Connection, kind: str, now: int, **values: object) -> int:
-    """Store a new working copy, blank except for `values`, and return its id."""
-    row = _BLANK | {"kind": kind, "state": State.DRAFT, "updated_at": now} | values
+def create(
+    connection: Connection,
+    kind: str,
+    now: int,
+    text: ArticleText,
+    *,
+    editor: str = "",
+    source: str | None = None,
+    state: State = State.DRAFT,
+) -> int:
+    row = _BLANK | asdict(text)
+    row.update(kind=kind, state=state, updated_at=now, editor=editor, source=source)
     return int(connection.execute(drafts.insert().values(row).returning(drafts.c.id)).scalar_one())
 
 
@@ -37,11 +42,12 @@ def update(connection: Connection, id: int, **values: object) -> None:
     connection.execute(drafts.update().filter_by(id=id).values(values))
 
 
-def edit(tx: Change, draft: ArticleDraft, values: Mapping[str, object]) -> None:
+def edit(tx: Change, draft: ArticleDraft, text: ArticleText) -> None:
     """Save changes to a working copy.
 
     A changed text needs approval again. The portal keeps what was approved before.
     """
+    values = asdict(text)
     if any(getattr(draft, name) != value for name, value in values.items()):
         # The to-do for an annulled vote stays until the correction is sent for approval.
         state = State.OUTDATED if draft.state == State.OUTDATED else State.DRAFT
@@ -51,7 +57,6 @@ def edit(tx: Change, draft: ArticleDraft, values: Mapping[str, object]) -> None:
 
 
 def submit(tx: Change, draft: ArticleDraft, publish_at: int, approvers: Iterable[str]) -> None:
-    """Send a working copy for approval, and notify the approvers."""
     if draft.state == State.REVIEW:
         return
     update(
@@ -70,7 +75,6 @@ def submit(tx: Change, draft: ArticleDraft, publish_at: int, approvers: Iterable
 
 
 def send_back(tx: Change, draft: ArticleDraft, remark: str) -> None:
-    """Return a working copy to its editor with a remark."""
     if draft.state == State.RETURNED and draft.remark == remark:
         return
     if draft.state != State.REVIEW:

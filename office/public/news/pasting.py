@@ -36,7 +36,6 @@ _BLOCKS = ("p", "div", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table", 
 
 
 def simplify(document: HtmlElement) -> None:
-    """Rewrite a pasted document in place: drop hidden content, and turn styles into tags."""
     decode_fonts(document)
     _mark_equations(document)
     _drop_unseen(document)
@@ -49,7 +48,6 @@ def simplify(document: HtmlElement) -> None:
 
 
 def _style(element: HtmlElement) -> str:
-    """Return an element's inline style in lower case and without spaces."""
     return "".join(element.get("style", "").lower().split())
 
 
@@ -96,7 +94,6 @@ def _translate_style(element: HtmlElement) -> None:
 
 
 def _wrap_content(element: HtmlElement, tag: str) -> None:
-    """Move all of an element's content into a new child with this tag."""
     wrapper = Element(tag)
     wrapper.text, element.text = element.text, None
     wrapper.extend(list(element))

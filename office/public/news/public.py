@@ -1,8 +1,4 @@
-"""What the portal may read of news and standing pages: approved editions, and nothing else.
-
-A standing page is a permanent one, such as that on how to complain. An edition is one stored,
-unchangeable version of something published on the portal. A slug is the last part of its address.
-"""
+"""What the portal may read of news and standing pages: approved editions, and nothing else."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -89,7 +85,6 @@ def photo_path(kind: str, key: str, file: str) -> str:
 
 
 def key_of(slug: str) -> str:
-    """Return the edition's key, with which a slug ends."""
     return slug.rpartition("-")[2]
 
 
@@ -99,7 +94,6 @@ def articles(connection: Connection, now: int, limit: int | None = None) -> list
 
 
 def standing_pages(connection: Connection, now: int) -> list[Article]:
-    """Return the published standing pages, the oldest first."""
     return _published(connection, stored.c.kind == PAGES, now)[::-1]
 
 

@@ -1,9 +1,4 @@
-"""Reads working copies, and makes from one the edition that would be public.
-
-A working copy is the editable draft of a news article or a standing page. An edition is one stored,
-unchangeable version of something published on the portal. A ready page is a standing page that is
-drafted from the office's data.
-"""
+"""Reads working copies, and makes from one the edition that would be public."""
 
 import re
 from functools import partial
@@ -40,7 +35,6 @@ class ListedDraft(Record, frozen=True):
 
 
 def get_draft(connection: Connection, id: int) -> ArticleDraft:
-    """Return a working copy, or raise NotFound if it is missing or deleted."""
     query = select(drafts).where(KEPT, drafts.c.id == id)
     return or_404(fetch_first(connection, ArticleDraft, query))
 
@@ -65,7 +59,6 @@ def edition_key(draft: ArticleDraft | ListedDraft) -> str:
 
 
 def article_of(connection: Connection, draft: ArticleDraft) -> Article:
-    """Return a working copy as the portal would show it."""
     key = edition_key(draft)
     words = "-".join(re.findall("[a-z0-9]+", normalize_text(draft.title)))[:SLUG_LENGTH]
     photos = read_photos(connection, markup.photo_files(draft.body))
@@ -82,7 +75,6 @@ def article_of(connection: Connection, draft: ArticleDraft) -> Article:
 
 
 def edition_of(draft: ArticleDraft, article: Article) -> EditionDraft:
-    """Return what publishing stores of an article, with the items and files that it uses."""
     session = draft.session  # only a sitting's report has one, and agenda items
     return EditionDraft(
         title=draft.title,

@@ -9,17 +9,17 @@ from office.council.roster.queries import bodies_on, delegates_on, members_on
 from office.kit.council.profile import module_on
 from office.public.news import markup
 from office.public.news.public import RECEPTION
+from office.public.news.tables import ArticleText
 from office.public.news.writing import link, paragraph, section, words
 from office.public.publishing.look.public import look_of
 
 
-def ready_page(connection: Connection, name: str, now: int) -> dict[str, str]:
-    """Return the title, summary and body of one of the `READY_PAGES`."""
-    return {
-        "title": words(f"news.ready_{name}"),
-        "summary": words(f"news.summary_{name}"),
-        "body": markup.clean("".join(READY_PAGES[name](connection, now))),
-    }
+def ready_page(connection: Connection, name: str, now: int) -> ArticleText:
+    return ArticleText(
+        title=words(f"news.ready_{name}"),
+        summary=words(f"news.summary_{name}"),
+        body=markup.clean("".join(READY_PAGES[name](connection, now))),
+    )
 
 
 def _bodies(connection: Connection, now: int) -> Iterator[str]:
@@ -42,7 +42,6 @@ def _bodies(connection: Connection, now: int) -> Iterator[str]:
 
 
 def _reception(connection: Connection, now: int) -> Iterator[str]:
-    """Yield the HTML of the page on where citizens are received and what they should bring."""
     yield paragraph(words("news.reception_intro"))
     yield _address(connection)
     bring = ("identity", "papers", "group")
@@ -50,7 +49,6 @@ def _reception(connection: Connection, now: int) -> Iterator[str]:
 
 
 def _complaints(connection: Connection, now: int) -> Iterator[str]:
-    """Yield the HTML of the page on how to make a complaint or a denunciation."""
     points = {
         "complaint": ("what", "where", "when", "form", "next"),
         "denunciation": ("what", "form", "secret"),

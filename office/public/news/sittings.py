@@ -1,8 +1,4 @@
-"""Drafts an article about each sitting, from its published record and nothing else.
-
-A working copy is an article's editable draft. A result is overturned if it was annulled or replaced
-by a later vote.
-"""
+"""Drafts an article about each sitting, from its published record and nothing else."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -17,7 +13,7 @@ from office.kit.search.sources import joined
 from office.public.news import markup
 from office.public.news.operations import create, update
 from office.public.news.public import NEWS, result_sentence
-from office.public.news.tables import State, drafts
+from office.public.news.tables import ArticleText, State, drafts
 from office.public.news.writing import link, paragraph, section, words
 from office.public.publishing.sessions import public
 from office.public.publishing.sessions.public import Session, Sitting, Vote
@@ -36,10 +32,11 @@ def prepare_drafts(connection: Connection, now: int) -> None:
             ended = sitting.stage is Stage.CLOSED and sitting.closed_at
             if ended and ended >= since and not sitting.closed and source not in done:
                 overturned = public.overturned_votes(connection, session, now)
-                values = _report(
+                text, items, votes = _report(
                     session, sitting, f"{sitting.opened_at or ended:%d/%m/%Y}", overturned
                 )
-                create(connection, NEWS, now, source=source, state=State.PREPARED, **values)
+                id = create(connection, NEWS, now, text, source=source, state=State.PREPARED)
+                update(connection, id, session=session.id, agenda_items=items, votes=votes)
 
 
 def flag_annulled_votes(connection: Connection, now: int) -> None:
@@ -72,8 +69,8 @@ def _corrected(
 
 def _report(
     session: Session, sitting: Sitting, day: str, overturned: list[Vote]
-) -> dict[str, object]:
-    """Return the column values of a sitting's article: attendance, items and results."""
+) -> tuple[ArticleText, list[str], list[str]]:
+    """Return a sitting's article, and the ids of the items and standing votes that it reports."""
     votes = [vote for vote in session.votes if vote.sitting == sitting.id]
     reported = sorted(
         (*votes, *(vote for vote in overturned if vote.sitting == sitting.id)),
@@ -95,21 +92,17 @@ def _report(
         section(words("news.sitting_votes"), (*results, *_undecided(session, votes))),
         link(session.path, words("news.sitting_more")),
     )
-    return {
-        "title": joined(session.name, sitting.title or day)[:TITLE_LENGTH],
-        "summary": summary,
-        "category": "sessions",
-        "body": markup.clean("".join(body)),
-        "session": session.id,
-        "agenda_items": sorted(
-            {item.id for item in items} | {vote.item for vote in reported} | _draft_items(reported)
-        ),
-        "votes": [vote.id for vote in votes],
-    }
+    text = ArticleText(
+        title=joined(session.name, sitting.title or day)[:TITLE_LENGTH],
+        summary=summary,
+        category="sessions",
+        body=markup.clean("".join(body)),
+    )
+    ids = {item.id for item in items} | {vote.item for vote in reported} | _draft_items(reported)
+    return text, sorted(ids), [vote.id for vote in votes]
 
 
 def _draft_items(votes: list[Vote]) -> set[str]:
-    """Return the agenda items of the draft resolutions that some votes were on."""
     return {item for vote in votes if vote.description for item in vote.description.items}
 
 

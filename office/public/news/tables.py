@@ -6,6 +6,7 @@ withdrew what is logged with the published versions, the editions.
 
 from enum import StrEnum, auto
 
+from msgspec import Struct
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
@@ -46,9 +47,16 @@ drafts = Table(
 )
 
 
-class ArticleDraft(Record, frozen=True):
-    """The working copy of an article or of a standing page."""
+class ArticleText(Struct, frozen=True, kw_only=True):
+    """What an editor writes. A standing page has no category."""
 
+    title: str
+    summary: str = ""
+    category: str = ""
+    body: str
+
+
+class ArticleDraft(Record, frozen=True):
     stored_in = drafts
 
     id: int

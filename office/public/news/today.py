@@ -20,7 +20,6 @@ _OPEN = (
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one to-do for each state in which working copies wait for this user."""
     if not request.user.may(APPROVERS):
         return
     language, groups = request.user.language, defaultdict(list)

@@ -1,7 +1,4 @@
-"""The list of articles, and the preview on which one is sent, approved or withdrawn.
-
-A working copy is the editable draft of a news article or of a standing (permanent) page.
-"""
+"""The list of articles, and the preview on which one is sent, approved or withdrawn."""
 
 from collections.abc import Callable
 
@@ -66,15 +63,14 @@ def index(request: PageRequest) -> Response:
 
 
 def start_ready_page(request: PageRequest) -> Response:
-    """Open the editor on a ready-made standing page, creating its working copy the first time."""
     name = request.form.get("name", "")
     if name not in READY_PAGES:
         raise NotFound
     with change(request.site.office, request.acting_user, request.now) as tx:
         id = tx.connection.scalar(select(drafts.c.id).filter_by(source=name))
         if id is None:
-            values = ready_page(tx.connection, name, tx.now)
-            id = operations.create(tx.connection, PAGES, tx.now, source=name, **values)
+            text = ready_page(tx.connection, name, tx.now)
+            id = operations.create(tx.connection, PAGES, tx.now, text, source=name)
     return request.redirect(f"{PATH}/{id}/edit")
 
 

@@ -8,7 +8,6 @@ from hub.catalogue import LANGUAGES, text
 
 
 def words(key: str, **values: object) -> str:
-    """Return a text of the catalogue in the language of the portal's content."""
     return text(LANGUAGES[0], key, **values)
 
 

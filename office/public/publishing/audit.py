@@ -1,7 +1,4 @@
-"""The job that checks stored documents for hidden content, the published ones first.
-
-A rendition is an uploaded file as it was converted for reading.
-"""
+"""The job that checks stored documents for hidden content, the published ones first."""
 
 from datetime import timedelta
 

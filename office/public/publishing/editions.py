@@ -90,8 +90,6 @@ class EditionDraft(Struct, frozen=True, kw_only=True):
 
 
 class EditionHead(Record, frozen=True):
-    """A stored edition without its content, as `HEADS` selects it."""
-
     id: int
     kind: str
     key: str
@@ -104,8 +102,6 @@ class EditionHead(Record, frozen=True):
 
 
 class Edition[Content](Struct, frozen=True):
-    """One stored version of a public thing, with its decoded content."""
-
     kind: str
     key: str
     version: int
@@ -214,7 +210,6 @@ def opened[Content](
 
 
 def edition_condition(kind: str, key: str) -> ColumnElement[bool]:
-    """Return the SQL condition for all editions of one thing."""
     # An address may hold a NUL, which PostgreSQL refuses.
     return (editions.c.kind == kind) & (editions.c.key == key.replace("\0", " "))
 
@@ -278,7 +273,6 @@ def prepare(connection: Connection, kind: str, key: str, draft: EditionDraft) ->
 
 
 def _values(kind: str, key: str, draft: EditionDraft) -> dict[str, object]:
-    """Return the column values that store a draft."""
     return {
         "kind": kind,
         "key": key,
@@ -343,7 +337,7 @@ def withdraw(tx: Change, kind: str, key: str) -> None:
 
 
 def erase(tx: Change, which: ColumnElement[bool]) -> None:
-    """Blank the content of some editions, and release their files. The rows stay as a trace."""
+    """Blank the content of some editions, and release their files."""
     remove(tx.connection, which & (editions.c.state == State.PREPARED))
     blank: dict[str, object] = {"title": "", "content": "", "items": [], "renditions": []}
     gone = mark(tx, which & (editions.c.state != State.ERASED), State.ERASED, **blank)
@@ -359,7 +353,6 @@ def mark(tx: Change, which: ColumnElement[bool], state: State, **values: object)
 
 
 def _log(tx: Change, heads: Sequence[EditionHead]) -> None:
-    """Log who gave editions their present state."""
     by = {"actor": tx.by.actor, "at": tx.now}
     rows = [
         {"kind": head.kind, "key": head.key, "version": head.version, "digest": head.digest}

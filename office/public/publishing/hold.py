@@ -19,7 +19,6 @@ def is_held(connection: Connection) -> bool:
 
 
 def set_held(tx: Change, held: bool) -> None:
-    """Hold the portal, or open it again."""
     if held != is_held(tx.connection):
         state = State.PREPARED if held else State.PUBLISHED
         tx.insert(acts, **_PORTAL, state=state, actor=tx.by.actor, at=tx.now)

@@ -14,7 +14,6 @@ from office.public.publishing.panel import PATH
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do while the portal waits."""
     if request.site.auth.settings.portal == "off":
         return
     held = is_held(request.db)
@@ -24,7 +23,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def release(request: PageRequest) -> Response:
-    """Let the public read the portal again."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         set_held(tx, False)
     return request.redirect(PATH)

@@ -1,9 +1,4 @@
-"""Defines how a kind of thing, such as resolutions, appears on the office's publishing page.
-
-That page is the overview. An offer is something that the office could publish now, and its draft is
-the content that would be stored as a new public version (an edition). Free texts are the parts that
-people wrote, which may hold personal data.
-"""
+"""Defines how a kind of thing, such as resolutions, appears on the office's publishing page."""
 
 from collections.abc import Callable, Iterable, Mapping
 from importlib import import_module
@@ -35,8 +30,6 @@ MODULES: tuple[str, ...] = (
 
 
 class Offer(Struct, frozen=True, kw_only=True):
-    """Something that the office could publish just now."""
-
     key: str  # letters, digits and hyphens
     title: str
     path: str  # on the portal
@@ -53,7 +46,6 @@ class Offer(Struct, frozen=True, kw_only=True):
 
     @property
     def editable_texts(self) -> dict[str, str]:
-        """The free texts that a clerk may edit, each with the key of its label."""
         return free_texts(self.draft.content) if self.draft else {}
 
     @property

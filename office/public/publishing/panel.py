@@ -56,7 +56,6 @@ def hour_of(request: PageRequest) -> int:
 
 
 def base_context(request: PageRequest) -> dict[str, Any]:
-    """Return the values that all of publishing's templates use."""
     return {
         "portal": request.site.auth.settings.portal_url,
         "typed": request.form,

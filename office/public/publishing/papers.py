@@ -93,7 +93,7 @@ class Correction(Struct, frozen=True):
     pdf: str = ""
 
 
-class FiledPaper(Record, frozen=True):
+class FiledVersion(Record, frozen=True):
     """A document's version with its public copy. The copy's fields are None if it has none."""
 
     id: int
@@ -129,9 +129,9 @@ class FiledPaper(Record, frozen=True):
         return self.file if all(bar in self.bars for bar in before) else None
 
 
-def filed_papers(connection: Connection, *where: ColumnElement[bool]) -> list[FiledPaper]:
+def filed_versions(connection: Connection, *where: ColumnElement[bool]) -> list[FiledVersion]:
     """Return the versions that meet some conditions on `SHELF`, the oldest first."""
-    return fetch_all(connection, FiledPaper, _FILED.where(*where))
+    return fetch_all(connection, FiledVersion, _FILED.where(*where))
 
 
 def is_wrong_scan() -> ColumnElement[bool]:

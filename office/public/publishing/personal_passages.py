@@ -1,8 +1,7 @@
 """Finds the passages of a document that give somebody's ID number, phone or illness.
 
 The detector flags more than a clerk can read through in a long paper: every official's name, every
-office's phone. So only what points at a private person is kept. A passage is a flagged part with
-the words around it.
+office's phone. So only what points at a private person is kept.
 """
 
 from collections.abc import Iterable, Sequence
@@ -24,7 +23,6 @@ MOST_PASSAGES = 3  # of one page
 
 
 def passages_in(text: str) -> list[str]:
-    """Return the passages of one page's text."""
     parts = segments(" ".join(text.split()))
     whole = "".join(part.text for part in parts)
     starts = accumulate((len(part.text) for part in parts), initial=0)

@@ -16,8 +16,6 @@ from office.public.publishing.editions import Edition
 
 
 class Reading(NamedTuple):
-    """One read of some editions."""
-
     connection: Connection
     now: int
     dated: bool = False  # a version was named, which keeps the figures of its day
@@ -52,5 +50,4 @@ class PublicKind[Content](Struct, frozen=True):
         return None if newest is None else self.within(newest, held[0])
 
     def checked(self, reading: Reading, stored: Sequence[Edition[Content]]) -> list[Content]:
-        """Return what still holds of some stored editions."""
         return list(self.check(reading, stored)) if stored else []

@@ -1,9 +1,4 @@
-"""Erases every edition that holds a state secret, in the change that makes it one.
-
-An edition is one stored, unchangeable version of something published on the portal. It rests on
-agenda items and on renditions, which are uploaded documents as converted for reading. A change is a
-transaction of the office's database.
-"""
+"""Erases every edition that holds a state secret, in the change that makes it one."""
 
 from collections.abc import Collection
 

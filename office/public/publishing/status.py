@@ -1,9 +1,4 @@
-"""Where each thing stands with the public, for the office's pages.
-
-An offer is something that could be published now, and its draft is the content that it would have.
-An edition is one version that was published, and a head is its row without the content. It is
-"waiting" if it is set to appear at a later time.
-"""
+"""Where each thing stands with the public, for the office's pages."""
 
 from collections.abc import Iterable, Sequence
 

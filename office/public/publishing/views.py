@@ -1,9 +1,4 @@
-"""The overview of what is public, and the buttons that publish and withdraw any kind of thing.
-
-An offer is something that the office could publish now, and its draft is the content that would be
-stored as a new public version (an edition). Free texts are the parts that people wrote; they are
-flagged if they may hold personal data.
-"""
+"""The overview of what is public, and the buttons that publish and withdraw any kind of thing."""
 
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping
@@ -33,7 +28,6 @@ from office.text.privacy.detection import confirmation_token
 
 
 def overview(request: PageRequest, error: UserError | None = None) -> Response:
-    """List the things of one kind with their publication status, filtered as the query asks."""
     kind, flagged_only = _listed(request), bool(request.query.get("flagged"))
     wanted, words = request.query.get("state", ""), request.query.get("q", "")
     every = _load_statuses(request, kind)
@@ -54,7 +48,6 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def _filtered(request: PageRequest, statuses: list[PublicationStatus]) -> list[PublicationStatus]:
-    """Return the statuses that match the query's state, search words and `flagged` filter."""
     words = normalize_text(request.query.get("q", ""))
     return [
         status
@@ -110,7 +103,6 @@ def _review(
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show one thing's preview, with the buttons that publish and withdraw it."""
     kind, offer = requested_offer(request)
     if offer.page:
         return request.redirect(offer.page)
@@ -150,7 +142,6 @@ def take_down(request: PageRequest, kind: str, key: str) -> None:
 
 
 def texts_in(content: object) -> Iterator[str]:
-    """Yield every text in decoded JSON."""
     if isinstance(content, str) and content:
         yield content
     elif isinstance(content, dict | list | tuple):
@@ -199,7 +190,6 @@ def _load_statuses(request: PageRequest, kind: Kind) -> list[PublicationStatus]:
 
 
 def requested_offer(request: PageRequest) -> tuple[Kind, Offer]:
-    """Return the kind and the offer that the address names, or raise NotFound."""
     kind = _kind(request.path["kind"])
     for publication_status in _load_statuses(request, kind):
         if publication_status.offer.key == request.path["key"]:

@@ -2,8 +2,8 @@
 
 Such a text is shown and sent like any other. If it waited, the waiting would tell the name.
 
-A protected writer is a denouncer. An entry puts a text on the clerk's list for rewording: as a
-doubt, for such a word, or as a gap, for a mask (`[…]`) whose neighbours reveal the hidden word.
+An entry puts a text on the clerk's list for rewording: as a doubt, for such a word, or as a gap,
+for a mask (`[…]`) whose neighbours reveal the hidden word.
 """
 
 from collections.abc import Iterator

@@ -1,9 +1,4 @@
-"""Mends the stored texts once, and keeps the list up to date.
-
-The list holds the texts that may give a name away. To mend a text is to repair the masks that an
-earlier release put into ordinary words. A doubt is a word that may be the name of a denouncer (a
-writer).
-"""
+"""Mends the stored texts once, and keeps the list up to date."""
 
 from contextlib import suppress
 from datetime import timedelta

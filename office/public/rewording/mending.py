@@ -4,9 +4,7 @@ A gap is filled from the sealed original or from a body's name. A gap that remai
 its neighbours reveal the masked name. Its sentence is then taken out of the text, its history and
 the portal, and waits encrypted on the list.
 
-A gap is such a mask, `[…]`. The list holds the texts for a clerk to reword. A matter is the letter,
-visit, petition, report or comment that a text is about. A writer is the encrypted identity of a
-letter's author, and an edition is a version published on the portal.
+A gap is such a mask, `[…]`.
 """
 
 from collections.abc import Callable, Iterator

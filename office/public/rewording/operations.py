@@ -1,10 +1,4 @@
-"""Rewords a listed text, or notes that it may stay.
-
-The list holds the texts that may give a name away, each as an entry. A writer is the author of a
-complaint or denunciation. A text is doubtful if a word in it may be their name, and a mask is
-telling if its neighbours reveal the hidden word. `store.notice()` stands in for a withheld
-sentence.
-"""
+"""Rewords a listed text, or notes that it may stay."""
 
 from sqlalchemy import select
 

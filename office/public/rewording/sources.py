@@ -1,8 +1,4 @@
-"""Where masked texts are stored, and to which matter each belongs.
-
-A letter is a complaint or denunciation. A writer is a person's encrypted identity in the register
-of letters. A report (case) is about a local problem, such as a pothole.
-"""
+"""Where masked texts are stored, and to which matter each belongs."""
 
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
@@ -35,8 +31,6 @@ from office.text.privacy.readers import Reader
 
 
 class Matter(NamedTuple):
-    """The letter, visit, petition, report or comment that a text is about."""
-
     link: str
     code: str
     workspace: str = COUNCIL_WORK
@@ -63,8 +57,6 @@ class Source(NamedTuple):
 
 
 class SourceRow(NamedTuple):
-    """The free texts of one row of a source."""
-
     source: Source
     id: int
     owner: int  # the value of the source's column `owner`

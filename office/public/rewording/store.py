@@ -1,8 +1,6 @@
 """Adds and reads the entries of the list of texts that may give a name away.
 
-A matter is the letter, visit, petition, report or comment that a text is about. A withheld sentence
-was taken out of the text and is kept sealed (encrypted). An entry is settled once a clerk has
-reworded or accepted its text.
+An entry is settled once a clerk has reworded or accepted its text.
 """
 
 from collections.abc import Sequence
@@ -23,8 +21,6 @@ OPEN = ~entries.c.settled
 
 
 class RewordingEntry(Struct, frozen=True):
-    """A text on the list: where it is stored, and why it may give a name away."""
-
     id: int
     kind: Kind
     source: str

@@ -1,8 +1,4 @@
-"""The texts that may give a name away. Not logged: a row tells something of that name.
-
-They are listed for a clerk to reword. A protected writer is a denouncer. A matter is the letter,
-visit, petition, report or comment that a text is about.
-"""
+"""The texts that may give a name away. Not logged: a row tells something of that name."""
 
 from enum import StrEnum, auto
 

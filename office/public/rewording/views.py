@@ -1,7 +1,6 @@
 """The list of texts that may give a name away, and the page that rewords one.
 
-A protected writer is a denouncer. Only a clerk with the permit to see denouncers may use these
-pages. A workspace holds the work of either the council or the National Assembly delegation.
+Only a clerk with the permit to see denouncers may use these pages.
 """
 
 from collections.abc import Iterator, Sequence
@@ -120,7 +119,6 @@ def _act(request: PageRequest, tx: Change, entry: RewordingEntry) -> None:
 def _show(
     request: PageRequest, entry: RewordingEntry, reason: str, refusal: UserError | None = None
 ) -> Response:
-    """Render an entry's text with its suspect words marked, and its withheld sentences."""
     settings = request.site.auth.settings
     words = read_text(request.db, entry.source, entry.row_id, entry.field)
     if entry.kind is Kind.DOUBT:
@@ -129,7 +127,7 @@ def _show(
     else:
         spans = telling_spans(words)
     values = {
-        "pieces": _pieces(words, spans),
+        "fragments": _fragments(words, spans),
         "withheld": store.withheld_sentences(settings, entry),
         "typed": request.form.get("text", words),
         "seen": fingerprint_of(words),
@@ -140,7 +138,7 @@ def _show(
     return render(request, "rewording/text.html", status, entry=entry, refusal=refusal, **values)
 
 
-def _pieces(words: str, spans: Sequence[tuple[int, int]]) -> list[str]:
-    """Split a text so that every second piece is one of the spans."""
+def _fragments(words: str, spans: Sequence[tuple[int, int]]) -> list[str]:
+    """Split a text so that every second fragment is one of the spans."""
     cuts = [0, *(edge for span in spans for edge in span), len(words)]
     return [words[start:end] for start, end in pairwise(cuts)]

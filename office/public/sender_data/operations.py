@@ -1,10 +1,4 @@
-"""Opens a sender's data to a clerk, corrects it, and stops messages or publication.
-
-A sender is a citizen who sent a submission through the portal, or reported a local problem (a
-reporter). A writer is the encrypted identity of a person in the register of letters (complaints and
-denunciations). A denouncer is protected: only a clerk with the permit may see who they are, and
-each look is logged. `decides` marks the first reporter, who alone says whether the case is solved.
-"""
+"""Opens a sender's data to a clerk, corrects it, and stops messages or publication."""
 
 from msgspec import structs
 from sqlalchemy import Connection, select
@@ -27,7 +21,6 @@ from office.public.submissions import store
 
 
 def _look_reason() -> str:
-    """Return the reason that is logged for a look at a sender's data."""
     return text(LANGUAGES[0], "sender_data.look_reason")
 
 

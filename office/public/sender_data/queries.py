@@ -1,10 +1,4 @@
-"""Collects what is stored about one sender, and nothing about the others of their matter.
-
-A sender is a citizen who sent a submission through the portal, or reported a local problem (a
-case). A subject is that submission or reporter, as a request about personal data names it. A writer
-is the encrypted identity of a person in the register of letters (complaints and denunciations). It
-is protected if they are a denouncer. Sealed means encrypted.
-"""
+"""Collects what is stored about one sender, and nothing about the others of their matter."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -65,9 +59,8 @@ class DataCopy(Struct, frozen=True):
         return or_404(next((file for file in self.files if file.name == name), None))
 
 
-def find_sender(connection: Connection, settings: Settings, subject: RequestSubject) -> Sender:
-    """Return where the data of a request's subject is stored, and whether it is protected."""
-    submission, reporter = submission_and_reporter(connection, subject.kind, subject.id)
+def find_sender(connection: Connection, settings: Settings, target: RequestSubject) -> Sender:
+    submission, reporter = submission_and_reporter(connection, target.kind, target.id)
     stored = store.get(connection, submission) if submission else None
     trail = follow_submission(connection, submission) if submission else Trail()
     if reporter and not submission:

@@ -2,8 +2,7 @@
 
 It answers only a POST, because opening it can be a logged look.
 
-A sender is a citizen who sent a submission or a report. They may request a copy or a correction of
-their personal data, or object to its use. A look is a viewing of their identity.
+A sender may request a copy or a correction of their personal data, or object to its use.
 """
 
 from functools import partial
@@ -75,14 +74,13 @@ def grant(request: PageRequest) -> Response:
 def _load(request: PageRequest, connection: Connection) -> tuple[DataRequest, Sender]:
     """Return a waiting request with its sender. No other request opens their data."""
     data_request = data_requests.get_waiting(connection, parse_id(request.path["id"]))
-    subject = or_404(
+    target = or_404(
         subjects.load(connection, data_request.subject) if data_request.kind in FIELDS else None
     )
-    return data_request, queries.find_sender(connection, request.site.auth.settings, subject)
+    return data_request, queries.find_sender(connection, request.site.auth.settings, target)
 
 
 def _form(request: PageRequest, connection: Connection, *, is_sent: bool) -> GrantForm:
-    """Return the form with the fields that this kind of request has."""
     data_request, sender = _load(request, connection)
     contact = queries.contact_of(connection, request.site.auth.settings, sender)
     sent = with_ticks(request, "measures") if is_sent else None
@@ -108,7 +106,7 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
     copy = queries.copy_of(request.db, settings, sender)
     note = data_requests.read_note(request.db, settings, data_request.id)
     form = _form(request, request.db, is_sent=is_sent)
-    subject = subjects.load(request.db, data_request.subject)
+    target = subjects.load(request.db, data_request.subject)
     if name := request.form.get("file"):
         content = viruses.scan_on_opening(settings, copy.file(name).read(settings))
         response = download(request, content, name)
@@ -118,7 +116,7 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
         status = 400 if (error or form.errors) and "check" not in request.form else 200
         values = {
             "row": data_request,
-            "subject": subject,
+            "target": target,
             "sender": sender,
             "copy": copy,
             "said": note,

@@ -1,7 +1,6 @@
 """The code on a submission's receipt. It reveals nothing about the kind of submission.
 
-With it a citizen looks up what they sent through the portal. A clerk reissues a lost code, which
-ends the earlier one.
+A clerk reissues a lost code, which ends the earlier one.
 """
 
 import re
@@ -23,7 +22,6 @@ def code_of(settings: Settings, submission: int, reissued: int = 0) -> str:
 
 
 def current_code(connection: Connection, settings: Settings, submission: int) -> str:
-    """Return the code that opens a submission now."""
     return code_of(settings, submission, count_reissues(connection, f"submission:{submission}"))
 
 

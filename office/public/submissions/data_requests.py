@@ -1,10 +1,9 @@
 """The register of citizens' requests about their personal data (Decree 356/2025, Article 5).
 
-A subject is what a request about personal data concerns: a submission or a reporter, named like
-`submission:12`. The office first replies, which confirms receipt, and then decides. Each has its
-own deadline.
+The office first replies, which confirms receipt, and then decides. Each has its own deadline.
 """
 
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
 
@@ -55,8 +54,6 @@ LIMITS = {
 
 
 class DataRequest(Struct, frozen=True, kw_only=True):
-    """A row of `erasure_requests`."""
-
     id: int
     kind: Kind
     subject: str
@@ -96,7 +93,6 @@ class DataRequest(Struct, frozen=True, kw_only=True):
 
 
 def from_row(row: object) -> DataRequest:
-    """Convert a row of `erasure_requests`."""
     return convert(row, DataRequest, from_attributes=True)
 
 
@@ -113,7 +109,7 @@ def get_waiting(connection: Connection, id: int) -> DataRequest:
 
 
 def latest_by_kind(connection: Connection, subject: str) -> dict[Kind, DataRequest]:
-    """Return a subject's latest request of each kind, the newest first."""
+    """Return a target's latest request of each kind, the newest first."""
     query = select(erasure_requests).filter_by(subject=subject)
     latest: dict[Kind, DataRequest] = {}
     for data_request in map(
@@ -124,22 +120,20 @@ def latest_by_kind(connection: Connection, subject: str) -> dict[Kind, DataReque
 
 
 def count_overdue(connection: Connection, today: date) -> int:
-    """Return how many waiting requests have missed the deadline for their reply or decision."""
     waiting = connection.execute(select(erasure_requests).filter_by(state=State.WAITING))
     return sum(from_row(row).next_due < today for row in waiting)
 
 
 def parse_kind(typed: str) -> Kind:
-    """Return a form's kind of request."""
     try:
         return Kind(typed)
     except ValueError:
         raise UserError("submissions.unknown_kind") from None
 
 
-def ask(tx: Change, subject: RequestSubject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
+def ask(tx: Change, target: RequestSubject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
     """Enter a request and return its id. If one of this kind already waits, return that one's."""
-    earlier = latest_by_kind(tx.connection, subject.name).get(kind)
+    earlier = latest_by_kind(tx.connection, target.name).get(kind)
     if earlier and earlier.state is State.WAITING:
         return earlier.id
     today, deadlines = localtime(tx.now).date(), Deadlines(tx.connection)
@@ -148,7 +142,7 @@ def ask(tx: Change, subject: RequestSubject, kind: Kind = Kind.ERASURE, *, in_pe
         days["replied_on"] = today
     else:
         days["reply_due"] = deadlines.due(REPLY_LIMIT, today).day
-    values = {"subject": subject.name, "kind": kind, "in_person": in_person, "state": State.WAITING}
+    values = {"subject": target.name, "kind": kind, "in_person": in_person, "state": State.WAITING}
     return int(tx.insert(erasure_requests, **values, **days))
 
 
@@ -192,16 +186,26 @@ def extend(tx: Change, settings: Settings, id: int, reason: str) -> None:
     )
 
 
-def decide(tx: Change, settings: Settings, id: int, state: State, **outcome: object) -> None:
+def decide(
+    tx: Change,
+    settings: Settings,
+    id: int,
+    state: State,
+    *,
+    reason: str = "",
+    kept: Sequence[str] = (),
+) -> None:
     """End a waiting request with its `reason` or `kept`, and tell the citizen."""
     data_request, today = get_waiting(tx.connection, id), localtime(tx.now).date()
     tx.connection.execute(request_notes.delete().filter_by(id=id))
-    _update_and_notify(tx, settings, data_request, state=state, decided_on=today, **outcome)
+    _update_and_notify(
+        tx, settings, data_request, state=state, decided_on=today, reason=reason, kept=list(kept)
+    )
 
 
-def withdraw(tx: Change, subject: RequestSubject, kind: Kind) -> None:
-    """End a subject's waiting request of this kind, if there is one, at the citizen's wish."""
-    data_request = latest_by_kind(tx.connection, subject.name).get(kind)
+def withdraw(tx: Change, target: RequestSubject, kind: Kind) -> None:
+    """End a target's waiting request of this kind, if there is one, at the citizen's wish."""
+    data_request = latest_by_kind(tx.connection, target.name).get(kind)
     if data_request and data_request.state is State.WAITING:
         tx.connection.execute(request_notes.delete().filter_by(id=data_request.id))
         today = localtime(tx.now).date()
@@ -214,13 +218,12 @@ def _update_and_notify(
     """Save a step of the office, which also counts as its reply, and announce it to the sender."""
     replied_on = data_request.replied_on or localtime(tx.now).date()
     tx.update(erasure_requests, data_request.id, replied_on=replied_on, **values)
-    subject = subjects.load(tx.connection, data_request.subject)
-    if subject and subject.kind == subjects.SUBMISSION:
-        tell_sender(tx.connection, settings, subject.id, tx.now)
-    elif subject:
-        post_message(tx.connection, settings, subject.id, "data_request", tx.now)
+    target = subjects.load(tx.connection, data_request.subject)
+    if target and target.kind == subjects.SUBMISSION:
+        tell_sender(tx.connection, settings, target.id, tx.now)
+    elif target:
+        post_message(tx.connection, settings, target.id, "data_request", tx.now)
 
 
 def get_request(request: PageRequest) -> DataRequest:
-    """Return the request that the page's path names."""
     return get(request.db, parse_id(request.path["id"]))

@@ -1,8 +1,4 @@
-"""Previews and carries out a citizen's request for erasure.
-
-A subject is what a request about personal data concerns: a submission or a reporter, named like
-`submission:12`.
-"""
+"""Previews and carries out a citizen's request for erasure."""
 
 from contextlib import suppress
 
@@ -22,14 +18,14 @@ class _RollBack(Exception):
     """Raised to roll back the erasure that a preview has tried."""
 
 
-def preview(request: PageRequest, subject: RequestSubject) -> list[str]:
+def preview(request: PageRequest, target: RequestSubject) -> list[str]:
     """Return the catalogue keys that say what an erasure would remove and what would stay.
 
     Only the erasure itself knows that, so it is run and rolled back.
     """
     kept: list[str] = []
     with suppress(_RollBack), change(request.site.office, request.acting_user, request.now) as tx:
-        kept = subjects.erase(tx, request.site.auth.settings, subject)
+        kept = subjects.erase(tx, request.site.auth.settings, target)
         raise _RollBack
     return kept
 
@@ -37,12 +33,12 @@ def preview(request: PageRequest, subject: RequestSubject) -> list[str]:
 def carry_out(tx: Change, settings: Settings, id: int) -> None:
     """Erase what a waiting request concerns, and record the outcome on the request."""
     data_request = data_requests.get_waiting(tx.connection, id)
-    subject = (
+    target = (
         subjects.load(tx.connection, data_request.subject)
         if data_request.kind is Kind.ERASURE
         else None
     )
-    kept = subjects.erase(tx, settings, or_404(subject))
-    subjects_requests = select(erasure_requests.c.id).filter_by(subject=data_request.subject)
-    tx.connection.execute(request_notes.delete().where(request_notes.c.id.in_(subjects_requests)))
+    kept = subjects.erase(tx, settings, or_404(target))
+    its_requests = select(erasure_requests.c.id).filter_by(subject=data_request.subject)
+    tx.connection.execute(request_notes.delete().where(request_notes.c.id.in_(its_requests)))
     data_requests.decide(tx, settings, id, State.ERASED, kept=kept)

@@ -1,7 +1,4 @@
-"""The photos and PDFs of a submission, which are sealed because any may name a denouncer.
-
-A submission is what a citizen sent through the portal. Sealed means encrypted.
-"""
+"""The photos and PDFs of a submission, which are sealed because any may name a denouncer."""
 
 import io
 from collections.abc import Sequence
@@ -40,7 +37,6 @@ def files_of(connection: Connection, submission: int) -> Sequence[SubmissionFile
 
 
 def read_sealed(settings: Settings, digest: str) -> bytes:
-    """Return a stored file's decrypted content."""
     try:
         return b"".join(decrypt_file(key_of(settings), [read_stored_file(settings, digest)]))
     except ValueError as error:

@@ -1,7 +1,7 @@
 """Tells a sender that there is news. The address is unconfirmed, so no mail has content or code.
 
-A sender is a citizen who sent a submission through the portal. A queued mail's `link` is the
-submission's id, and its `key` is the catalogue key of its subject line.
+A queued mail's `link` is the submission's id, and its `key` is the catalogue key of its subject
+line.
 """
 
 from collections.abc import Iterator
@@ -63,7 +63,6 @@ MAIL_AGAIN = OUTBOX.retry_job("submissions.mailing_again")
 
 
 def failed_mail_kinds() -> Iterator[MailKind]:
-    """Yield, for each track, how the office learns that a sender has not heard of their news."""
     for track in tracks().values():
         yield MailKind(
             name=submissions.name,

@@ -1,8 +1,7 @@
 """Writes the status that the sender of a petition reads, by whichever channel it came.
 
 A part is a petition made by splitting, and its holder is the petition that handles it now, after
-any merges. A status's `subject` is its short description of the matter. `edits` are the clerk's
-rewordings for the public. A petition is disputable if the sender may say that it is not done.
+any merges. A petition is disputable if the sender may say that it is not done.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -160,5 +159,4 @@ class PetitionStatus:
 
 
 def _public_wording(source: str, edits: Mapping[str, str]) -> str:
-    """Return a text of the register as the clerk has worded it for the public."""
     return str(apply_edits(mask_personal_data(source), edits))

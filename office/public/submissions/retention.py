@@ -1,8 +1,4 @@
-"""Erases sealed content and files, on request or when the retention period has ended.
-
-A submission is what a citizen sent through the portal, stored sealed (encrypted). Its track is the
-procedure that handles it, and sets how long it is kept once closed.
-"""
+"""Erases sealed content and files, on request or when the retention period has ended."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -55,7 +51,6 @@ def _finish(job: Job[FilesArgs]) -> None:
 
 
 def _expire(job: Job) -> None:
-    """Erase the submissions whose retention period has ended."""
     for track in tracks().values():
         while _expire_batch(job, track):
             job.progress(0, 1)

@@ -1,10 +1,4 @@
-"""Stores and reads submissions. Everything that a citizen typed is sealed, that is, encrypted.
-
-A submission is what a citizen sent through the portal, and its track is the procedure that handles
-it. `seal` is the encryption key. A writer is the encrypted identity of a person in the register of
-letters (complaints and denunciations). A submission's `sender` refers to one. A protected sender is
-a denouncer.
-"""
+"""Stores and reads submissions. Everything that a citizen typed is sealed, that is, encrypted."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -72,7 +66,6 @@ class NewSubmission(Struct, frozen=True, kw_only=True):
 
 
 def key_of(settings: Settings) -> Key:
-    """Return the key that encrypts submissions and signs their codes."""
     return key_for(settings, "submissions")
 
 

@@ -1,9 +1,4 @@
-"""What a request about personal data concerns: a submission, or one person's share of a report.
-
-That is the request's subject. A submission is what a citizen sent through the portal, and its track
-is the procedure that handles it. A report (case) is about a local problem, such as a pothole.
-Several reporters may share one.
-"""
+"""What a request about personal data concerns: a submission, or one person's share of a report."""
 
 import re
 from collections import defaultdict
@@ -63,12 +58,12 @@ class _ReporterWithState(Reporter, frozen=True):
 
 
 def name_of(kind: str, id: int) -> str:
-    """Return the name under which requests refer to a subject, such as `submission:12`."""
+    """Return the name under which requests refer to a target, such as `submission:12`."""
     return f"{kind}:{id}"
 
 
 def load(connection: Connection, name: str) -> RequestSubject | None:
-    """Return the subject with this name, or None if it no longer exists.
+    """Return the target with this name, or None if it no longer exists.
 
     That happens when a report's import was undone, or a track's slice was withdrawn.
     """
@@ -76,7 +71,7 @@ def load(connection: Connection, name: str) -> RequestSubject | None:
 
 
 def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestSubject]:
-    """Return by name the subjects that still exist."""
+    """Return by name the targets that still exist."""
     ids = defaultdict(list)
     for parsed in map(ParsedSubject.parse, names):
         ids[parsed.kind].append(parsed.id)
@@ -90,7 +85,7 @@ def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestS
         wanted = select(submissions).where(submissions.c.id.in_(ids[SUBMISSION]))
         sent = fetch_all(connection, Submission, wanted)
         found += [_of_submission(submission) for submission in sent if submission.track in tracks()]
-    return {subject.name: subject for subject in found}
+    return {target.name: target for target in found}
 
 
 def find(
@@ -104,10 +99,10 @@ def find(
     code = code_in(linked[1] if linked else typed)
     case = find_by_code(connection, code) if code else None
     if case is None:
-        subject = load(connection, name_of(SUBMISSION, submission_in(connection, settings, typed)))
-        if subject is None:
+        target = load(connection, name_of(SUBMISSION, submission_in(connection, settings, typed)))
+        if target is None:
             raise UserError("submissions.unknown_code")
-        return subject
+        return target
     reporter = find_key_holder(connection, identity.key_of(settings), case.id, typed)
     if reporter is None and in_person:
         first = select(reporters).filter_by(feedback=case.id, decides=True)
@@ -117,19 +112,19 @@ def find(
     return _of_reporter(reporter, case.state)
 
 
-def erase(tx: Change, settings: Settings, subject: RequestSubject) -> list[str]:
-    """Erase a subject, and return the catalogue keys that say what was erased and what stays."""
+def erase(tx: Change, settings: Settings, target: RequestSubject) -> list[str]:
+    """Erase a target, and return the catalogue keys that say what was erased and what stays."""
     hooks = implementations_of(ERASING_SENDER)
-    mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
-    if subject.kind == REPORTER:
-        outcome = erase_reporter(tx, subject.id)
+    mentions = [key for masking in hooks for key in masking(tx, settings, target.kind, target.id)]
+    if target.kind == REPORTER:
+        outcome = erase_reporter(tx, target.id)
         for hook in implementations_of(REPORTER_ERASED):
-            outcome += hook(tx, settings, subject.id)
+            outcome += hook(tx, settings, target.id)
     else:
-        submission = store.get(tx.connection, subject.id)
+        submission = store.get(tx.connection, target.id)
         assert submission is not None
-        outcome = list(tracks()[submission.track].erase(tx, settings, subject.id))
-        outcome += erase_content(tx.connection, [subject.id], tx.now)
+        outcome = list(tracks()[submission.track].erase(tx, settings, target.id))
+        outcome += erase_content(tx.connection, [target.id], tx.now)
     return list(dict.fromkeys([*outcome, *mentions, "submissions.kept_dates"]))
 
 

@@ -1,9 +1,6 @@
 """Submissions with their files and mail, and citizens' requests about their personal data.
 
 Submissions are not in the change log, so that they can be erased.
-
-A submission is what a citizen sent through the portal, and its track is the procedure that handles
-it. Sealed means encrypted.
 """
 
 from sqlalchemy import (
@@ -45,8 +42,6 @@ submissions = Table(
 
 
 class Submission(Record, frozen=True):
-    """Something that a citizen sent through the portal."""
-
     stored_in = submissions
 
     id: int
@@ -73,8 +68,6 @@ submission_files = Table(
 
 
 class SubmissionFile(Record, frozen=True):
-    """An encrypted photo or PDF that came with a submission."""
-
     stored_in = submission_files
 
     id: int

@@ -79,7 +79,6 @@ class Track(Struct, frozen=True, kw_only=True):
 
 @cache
 def tracks() -> dict[str, Track]:
-    """Return the tracks of all slices by name."""
     return {
         track.name: track for listed in implementations_of(SUBMISSION_TRACKS) for track in listed
     }

@@ -1,8 +1,4 @@
-"""The clerk's pages for requests about personal data. They show nothing that a citizen typed.
-
-A subject is what a request about personal data concerns: a submission or a reporter, named like
-`submission:12`.
-"""
+"""The clerk's pages for requests about personal data. They show nothing that a citizen typed."""
 
 from msgspec.structs import replace
 from sqlalchemy import case, select
@@ -25,7 +21,6 @@ from office.public.submissions.tables import erasure_requests
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
-    """List the requests, with the form that enters one."""
     requests = erasure_requests.c
     waiting = requests.state == State.WAITING
     # Those that wait come first, by deadline; then the decided ones, from the newest.
@@ -47,13 +42,12 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def enter(request: PageRequest) -> Response:
-    """Enter a request that a citizen makes in person."""
     typed, settings = request.form.get("code", "")[:500], request.site.auth.settings
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
-            subject = subjects.find(tx.connection, settings, typed, in_person=True)
+            target = subjects.find(tx.connection, settings, typed, in_person=True)
             kind = data_requests.parse_kind(request.form.get("kind", ""))
-            id = data_requests.ask(tx, subject, kind, in_person=True)
+            id = data_requests.ask(tx, target, kind, in_person=True)
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{PATH}/{id}")
@@ -62,12 +56,12 @@ def enter(request: PageRequest) -> Response:
 def detail(request: PageRequest) -> Response:
     """Show a request. For a waiting erasure, preview what would be erased and what would stay."""
     data_request = data_requests.get(request.db, parse_id(request.path["id"]))
-    subject = subjects.load(request.db, data_request.subject)
+    target = subjects.load(request.db, data_request.subject)
     kept, obstacle, sections = data_request.kept, None, []
-    if subject and data_request.state == State.WAITING:
-        sections = load_sections(request, Slot.ERASURE, subject.name)
+    if target and data_request.state == State.WAITING:
+        sections = load_sections(request, Slot.ERASURE, target.name)
         try:
-            kept = erasure.preview(request, subject) if data_request.kind is Kind.ERASURE else []
+            kept = erasure.preview(request, target) if data_request.kind is Kind.ERASURE else []
         except UserError as error:
             obstacle = error
     return render(
@@ -75,7 +69,7 @@ def detail(request: PageRequest) -> Response:
         "submissions/request.html",
         200,  # the obstacle is only announced
         row=replace(data_request, kept=kept),
-        subject=subject,
+        target=target,
         sections=sections,
         this_day=request.today,
         refusal=obstacle,
@@ -83,7 +77,6 @@ def detail(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
-    """Ask for confirmation, then carry out a request for erasure."""
     data_request, settings = get_request(request), request.site.auth.settings
     if data_request.kind is not Kind.ERASURE:
         raise NotFound
@@ -97,7 +90,6 @@ def erase(request: PageRequest) -> Response:
 
 
 def refuse(request: PageRequest) -> Response:
-    """Ask for a reason, then refuse a request."""
     data_request, settings = get_request(request), request.site.auth.settings
     return confirm_action(
         request,
@@ -110,7 +102,6 @@ def refuse(request: PageRequest) -> Response:
 
 
 def reply(request: PageRequest) -> Response:
-    """Confirm to the citizen that the office has received their request."""
     data_request = get_request(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
         data_requests.reply(tx, request.site.auth.settings, data_request.id)
@@ -118,7 +109,6 @@ def reply(request: PageRequest) -> Response:
 
 
 def extend(request: PageRequest) -> Response:
-    """Ask for a reason, then extend a request's deadline."""
     data_request, settings = get_request(request), request.site.auth.settings
     due = format_value(data_requests.extended_due(request.db, data_request))
     about = _title(request, data_request)

@@ -2,9 +2,6 @@
 
 A subscriber's `last_event` moves on only when a digest has arrived, so the next one makes up for
 a failure. Nobody has two open digests, so an outage does not end in a pile of them.
-
-A digest is one message with the news on what a citizen follows; it covers a range of numbered
-events. A channel is e-mail or Zalo, a messaging app.
 """
 
 from collections.abc import Sequence
@@ -68,7 +65,6 @@ class Batch:
         return not self._halted
 
     def _next(self, connection: Connection) -> Digest | None:
-        """Return the first digest that is due on a channel that can still send."""
         shares = rules.DIGEST_SHARE, rules.DIGEST_MAIL_SHARE
         channels = set(open_channels(connection, self._job, *shares)) - self._halted
         due = select(digests).join(subscribers).where(subscribers.c.channel.in_(channels))
@@ -131,7 +127,6 @@ def settle_zalo(job: Job) -> None:
 
 
 def _zalo_names(digest: Digest) -> tuple[str, str]:
-    """Return the recipient and the occasion by which Zalo's queue knows a digest."""
     return store.zalo_recipient(digest.subscriber), f"digest {digest.id}"
 
 

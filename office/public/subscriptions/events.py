@@ -1,8 +1,7 @@
-"""Everything public that a subscriber may be told, with the subjects that it concerns.
+"""Everything public that a subscriber may be told, with the topics that it concerns.
 
-A subject is something that a citizen can follow on the portal, such as a petition, a delegate, a
-commune or a field of policy. An event is sent once for each `key`, so whatever goes into the key
-makes it news again when it changes.
+An event is sent once for each `key`, so whatever goes into the key makes it news again when it
+changes.
 """
 
 from collections import Counter
@@ -43,16 +42,16 @@ RECENT_CASES = timedelta(days=60)  # there are too many reports to read them all
 
 
 class Event(NamedTuple):
-    """One piece of news, with the subjects that it concerns.
+    """One item of news, with the topics that it concerns.
 
-    `key` is the same in every language. Followed words are looked for in `words`.
+    `key` is the same in every language.
     """
 
     key: str
     path: str
     title: str
     summary: str
-    subjects: tuple[FollowedSubject, ...]
+    topics: tuple[FollowedSubject, ...]
     words: str = ""
 
 
@@ -60,10 +59,10 @@ def _key(*parts: object) -> str:
     return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:32]
 
 
-def _from_news(news: News, subjects: Iterable[FollowedSubject], words: str, *more: object) -> Event:
+def _from_news(news: News, topics: Iterable[FollowedSubject], words: str, *more: object) -> Event:
     """Make an event of a feed's entry. A change in `more` makes it a new event."""
     key = _key(news.path, news.event, *more)
-    return Event(key, news.path, news.title, news.summary, tuple(subjects), words)
+    return Event(key, news.path, news.title, news.summary, tuple(topics), words)
 
 
 class PublicEvents:
@@ -88,20 +87,20 @@ class PublicEvents:
         for session in self._sessions:
             yield from self._session(session)
 
-    def present_subject(self, subject: FollowedSubject) -> FollowedSubject:
-        """Return a subject, with a merged commune replaced by its successor.
+    def present_topic(self, topic: FollowedSubject) -> FollowedSubject:
+        """Return a topic, with a merged commune replaced by its successor.
 
         A subscription outlives the merger of its commune.
         """
-        commune = subject.kind == Kind.COMMUNE and self._gazetteer.by_id.get(int(subject.key))
+        commune = topic.kind == Kind.COMMUNE and self._gazetteer.by_id.get(int(topic.key))
         if not commune:
-            return subject
+            return topic
         return FollowedSubject(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
 
     def _communes(self, *places: str) -> Iterator[FollowedSubject]:
         """Yield the present communes that some addresses name."""
         for commune in filter(None, map(self._commune_in, places)):
-            yield self.present_subject(FollowedSubject(Kind.COMMUNE, str(commune.id)))
+            yield self.present_topic(FollowedSubject(Kind.COMMUNE, str(commune.id)))
 
     def _petitions(self) -> Iterator[Event]:
         """Yield each public petition, its later steps and its returned answers."""
@@ -110,10 +109,10 @@ class PublicEvents:
         returned = returned_answers(self._connection)
         for petition in (entry for entry in public if entry.key in statuses):
             codes = {petition.key, *(origin.code for origin in petition.origins)}
-            petition_subjects = tuple(FollowedSubject(Kind.PETITION, code) for code in codes)
+            petition_topics = tuple(FollowedSubject(Kind.PETITION, code) for code in codes)
             places = self._communes(petition.place, *(origin.place for origin in petition.origins))
-            subjects = (*petition_subjects, *places, FollowedSubject(Kind.FIELD, petition.field))
-            yield _from_news(updates.of_petition(petition, self._language), subjects, petition.text)
+            topics = (*petition_topics, *places, FollowedSubject(Kind.FIELD, petition.field))
+            yield _from_news(updates.of_petition(petition, self._language), topics, petition.text)
             status = statuses[petition.key]
             course = PetitionProgress(
                 **status, petition=petition, answers=(), places=(), tasks=(), questions=()
@@ -124,19 +123,19 @@ class PublicEvents:
                     petition.path,
                     petition.title,
                     summary,
-                    petition_subjects,
+                    petition_topics,
                 )
             for index in (
                 at for at, was_returned in enumerate(returned.get(petition.key, ())) if was_returned
             ):
-                yield self._correction(course, index, subjects, petition_subjects)
+                yield self._correction(course, index, topics, petition_topics)
 
     def _correction(
         self,
         course: PetitionProgress,
         index: int,
-        subjects: tuple[FollowedSubject, ...],
-        petition_subjects: tuple[FollowedSubject, ...],
+        topics: tuple[FollowedSubject, ...],
+        petition_topics: tuple[FollowedSubject, ...],
     ) -> Event:
         """Return the event that a petition's answer was returned to its body.
 
@@ -146,8 +145,8 @@ class PublicEvents:
         body = published[0].body if published else course.body
         key = _key(petition.path, "returned", index)
         summary = self._t("lookup.answer_returned", body=body)
-        event = Event(key, petition.path, petition.title, summary, petition_subjects)
-        return event._replace(subjects=subjects, words=petition.text) if published else event
+        event = Event(key, petition.path, petition.title, summary, petition_topics)
+        return event._replace(topics=topics, words=petition.text) if published else event
 
     def _steps(self, course: PetitionProgress) -> Iterator[tuple[str, str]]:
         """Yield a name and a summary for each later step in a petition's handling.
@@ -168,26 +167,25 @@ class PublicEvents:
             yield f"result late {course.result_due}", self._t("lookup.missed_result")
 
     def _promises(self) -> Iterator[Event]:
-        """Yield each public promise, also for the followers of the delegate who asked."""
         askers = {
             (session.id, question.id): question.delegate
             for session in self._sessions
             for question in session.questions
         }
         for promise in promises(self._connection, self._now):
-            subjects = (
+            topics = (
                 *(FollowedSubject(Kind.PETITION, key) for key in promise.petitions),
                 *(FollowedSubject(Kind.FIELD, field) for field in promise.fields),
                 *self._communes(*promise.places),
                 FollowedSubject(Kind.DELEGATE, askers.get((promise.session, promise.question), "")),
             )
             news = updates.of_promise(promise, self._language, self._today)
-            yield _from_news(news, subjects, promise.text)
+            yield _from_news(news, topics, promise.text)
 
     def _drafts(self) -> Iterator[Event]:
         """Yield each consultation's opening or closing, its summary and its outcome."""
         for draft in consultations(self._connection, self._now):
-            subjects = (FollowedSubject(Kind.DRAFT, str(draft.id)),)
+            topics = (FollowedSubject(Kind.DRAFT, str(draft.id)),)
             period = "closed" if draft.closes < self._today else "opened"
             closes = format_value(draft.closes)  # in the key, so that an extension is news
             steps = {f"{period} {closes}": self._t(f"subscriptions.draft_{period}", day=closes)}
@@ -195,7 +193,7 @@ class PublicEvents:
                 steps[kind] = self._t(f"consultations.event_{kind}")
             for name, summary in steps.items():
                 key = _key(draft.path, name)
-                yield Event(key, draft.path, draft.title, summary, subjects, draft.title)
+                yield Event(key, draft.path, draft.title, summary, topics, draft.title)
 
     def _resolutions(self) -> Iterator[Event]:
         """Yield each public resolution for the followers of its field, except old imported acts."""
@@ -211,10 +209,10 @@ class PublicEvents:
 
     def _articles(self) -> Iterator[Event]:
         for article in articles(self._connection, self._now):
-            subjects = (FollowedSubject(Kind.CATEGORY, article.category),)
+            topics = (FollowedSubject(Kind.CATEGORY, article.category),)
             key = _key("news", article.key)  # its path changes with its title
             words = f"{article.title} {article.summary}"
-            yield Event(key, article.path, article.title, short(article.summary), subjects, words)
+            yield Event(key, article.path, article.title, short(article.summary), topics, words)
 
     def _meetings(self) -> Iterator[Event]:
         """Yield the coming meetings, for the followers of their communes and delegates."""
@@ -226,11 +224,11 @@ class PublicEvents:
         for meeting in meetings(self._connection, self._now):
             if meeting.day >= self._today:
                 hosts = (delegate.key for delegate in serving if updates.attends(delegate, meeting))
-                subjects = [*self._communes(meeting.place)]
-                subjects += (FollowedSubject(Kind.DELEGATE, key) for key in hosts)
+                topics = [*self._communes(meeting.place)]
+                topics += (FollowedSubject(Kind.DELEGATE, key) for key in hosts)
                 news = updates.of_meeting(meeting, self._language)
                 plan = meeting.day, meeting.starts, meeting.venue  # a change of these is news
-                yield _from_news(news, subjects, meeting.title, *plan)
+                yield _from_news(news, topics, meeting.title, *plan)
 
     def _cases(self) -> Iterator[Event]:
         """Yield the citizens' public reports that have moved lately."""
@@ -240,18 +238,18 @@ class PublicEvents:
         for stored in fetch_all(self._connection, FeedbackCase, recent):
             if is_open_to(stored, ViewerKind.PUBLIC):
                 case = public_head(stored, self._today, ViewerKind.PUBLIC)
-                place = self.present_subject(FollowedSubject(Kind.COMMUNE, str(case.commune or 0)))
+                place = self.present_topic(FollowedSubject(Kind.COMMUNE, str(case.commune or 0)))
                 news = updates.of_case(case, self._language)
                 yield _from_news(news, [place], case.title, case.published_on)
 
     def _session(self, session: Session) -> Iterator[Event]:
         """Yield each delegate's questions, and one line each for their speeches and named votes."""
         for question in session.questions:
-            subjects = (FollowedSubject(Kind.DELEGATE, question.delegate),)
+            topics = (FollowedSubject(Kind.DELEGATE, question.delegate),)
             key = "subscriptions.answered" if question.received else "subscriptions.asked"
             summary = joined(self._t(key, name=question.asker), session.cited_name, session.mark)
             title = question.subject or session.cited_name
-            yield Event(_key(question.path, key), question.path, title, summary, subjects, title)
+            yield Event(_key(question.path, key), question.path, title, summary, topics, title)
         spoke = Counter(speech.delegate for speech in session.speeches)
         voted = Counter(
             delegate
@@ -260,7 +258,7 @@ class PublicEvents:
             if choice not in ("absent", "not_voted")
         )
         for delegate in session.delegates:
-            subjects = (FollowedSubject(Kind.DELEGATE, delegate.key),)
+            topics = (FollowedSubject(Kind.DELEGATE, delegate.key),)
             for key, counts in (("subscriptions.spoke", spoke), ("subscriptions.voted", voted)):
                 if count := counts[delegate.key]:
                     title = self._t(key, name=delegate.name, count=count)
@@ -270,5 +268,5 @@ class PublicEvents:
                         delegate.path,
                         title,
                         joined(session.cited_name, session.mark),
-                        subjects,
+                        topics,
                     )

@@ -1,8 +1,4 @@
-"""Sends the first message to an address, with the link that confirms its subscriptions.
-
-That message is the invitation. It goes by e-mail or by Zalo, a messaging app; these are the
-channels.
-"""
+"""Sends the first message to an address, with the link that confirms its subscriptions."""
 
 from sqlalchemy import Connection, select
 

@@ -1,8 +1,4 @@
-"""The background work: invitations, digests and the erasure of what has expired.
-
-An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
-news. Both go by e-mail or by Zalo, a messaging app.
-"""
+"""The background work: invitations, digests and the erasure of what has expired."""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -35,7 +31,6 @@ def _invite(job: Job) -> None:
 
 
 def _send(job: Job) -> None:
-    """Send the due invitations, plan today's digests and send them."""
     more_invitations = send_invitations(job)
     settle_zalo(job)
     plan_digests(job)

@@ -1,8 +1,4 @@
-"""Decides once a day who gets a digest, and which events it covers.
-
-A digest is one message with the news on what a citizen follows. Each piece of news is an event with
-a rising number, and a subscriber's `last_event` is the highest that is dealt with.
-"""
+"""Decides once a day who gets a digest, and which events it covers."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta

@@ -1,8 +1,4 @@
-"""The limits and periods of subscriptions.
-
-An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
-news. Zalo is a messaging app.
-"""
+"""The limits and periods of subscriptions."""
 
 from hub.auth.service import MINUTE
 

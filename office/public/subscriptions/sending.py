@@ -1,8 +1,4 @@
-"""What the queues of invitations and of digests share.
-
-An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
-news. A channel is e-mail or Zalo, a messaging app.
-"""
+"""What the queues of invitations and of digests share."""
 
 from math import ceil
 

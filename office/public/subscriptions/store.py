@@ -1,8 +1,6 @@
-"""Reads and writes subscribers. Addresses and subjects are sealed, which means encrypted.
+"""Reads and writes subscribers. Addresses and topics are sealed, which means encrypted.
 
-A subject is what a citizen follows on the portal, such as a petition or a commune. A subscription
-is pending until its owner confirms it by the link in an invitation. A channel is e-mail or Zalo, a
-messaging app.
+A subscription is pending until its owner confirms it by the link in an invitation.
 """
 
 import hmac
@@ -40,21 +38,21 @@ IS_CONFIRMED = _HAS_SUBSCRIPTION.where(~PENDING)
 
 class Subscription(NamedTuple):
     id: int
-    subject: FollowedSubject
+    topic: FollowedSubject
     since: int | None  # none until it is confirmed
 
 
 class Request(Struct, frozen=True, kw_only=True):
-    """A form that asks to follow some subjects. Nobody knows yet who owns the address."""
+    """A form that asks to follow some topics. Nobody knows yet who owns the address."""
 
     form_key: str
     address: str
-    subjects: Sequence[FollowedSubject]
+    topics: Sequence[FollowedSubject]
     language: str
 
 
 def key_of(settings: Settings) -> Key:
-    """Return the encryption key that seals addresses and subjects, and signs private links."""
+    """Return the encryption key that seals addresses and topics, and signs private links."""
     return key_for(settings, "subscriptions")
 
 
@@ -63,7 +61,6 @@ def channel_of(address: str) -> Channel:
 
 
 def channels(connection: Connection, settings: Settings) -> list[Channel]:
-    """Return the channels that are set up for sending."""
     has_zalo = settings.uses_zalo and consent.has_account(connection)
     return [Channel.MAIL] * settings.sends_mail + [Channel.ZALO] * has_zalo
 
@@ -103,7 +100,6 @@ def path_of(key: Key, subscriber: Subscriber) -> str:
 
 
 def find_by_token(connection: Connection, key: Key, token: str) -> Subscriber | None:
-    """Return the subscriber whose private link has this token, or None if it is not valid."""
     subscriber = get(connection, parse_id(token.partition("-")[0]))
     if subscriber is None or not token.isascii():
         return None
@@ -125,8 +121,8 @@ def subscriptions_of(
     result = defaultdict(list)
     for row in connection.execute(query.order_by(subscriptions.c.id)):
         with suppress(ValueError):  # sealed with a key that is lost
-            subject = FollowedSubject(row.kind, key.unseal(row.key).decode().rstrip())
-            result[row.subscriber].append(Subscription(row.id, subject, row.since))
+            topic = FollowedSubject(row.kind, key.unseal(row.key).decode().rstrip())
+            result[row.subscriber].append(Subscription(row.id, topic, row.since))
     return result
 
 
@@ -154,15 +150,13 @@ def add_request(connection: Connection, settings: Settings, request: Request, no
     others = [
         subscription.id
         for subscription in existing
-        if subscription.since is None and subscription.subject not in request.subjects
+        if subscription.since is None and subscription.topic not in request.topics
     ]
-    kept = others[::-1][: rules.MAX_PENDING - len(request.subjects)]
+    kept = others[::-1][: rules.MAX_PENDING - len(request.topics)]
     replaced = subscriptions.delete().filter_by(subscriber=subscriber.id)
     connection.execute(replaced.where(PENDING, subscriptions.c.id.not_in(kept)))
     row = {"subscriber": subscriber.id, "request_hash": _request_hash(key, request), "at": now}
-    rows = [
-        row | {"kind": subject.kind, "key": _seal(key, subject.key)} for subject in request.subjects
-    ]
+    rows = [row | {"kind": topic.kind, "key": _seal(key, topic.key)} for topic in request.topics]
     connection.execute(subscriptions.insert(), rows)
     if not _may_invite(connection, subscriber, now):
         return False
@@ -206,11 +200,11 @@ def confirm(
     existing = subscriptions_of(connection, key, [subscriber])[subscriber]
     if not any(subscription.id in chosen for subscription in existing):
         raise UserError("subscriptions.changed")
-    followed = {subscription.subject for subscription in existing if subscription.since is not None}
+    followed = {subscription.topic for subscription in existing if subscription.since is not None}
     new = [
         subscription.id
         for subscription in existing
-        if subscription.id in chosen and subscription.subject not in followed
+        if subscription.id in chosen and subscription.topic not in followed
     ]
     if len(followed) + len(new) > rules.MAX_SUBSCRIPTIONS:
         raise UserError("subscriptions.too_many", count=rules.MAX_SUBSCRIPTIONS)

@@ -1,8 +1,4 @@
-"""What can be followed, and what it is called. Only public things have a name.
-
-A subject is something that a citizen follows on the portal. A draft is one that is open for public
-comments, a field is an area of policy, and a category is one of the news.
-"""
+"""What can be followed, and what it is called. Only public things have a name."""
 
 from enum import StrEnum, auto
 from functools import cached_property
@@ -26,7 +22,7 @@ from office.public.publishing.petitions.public import find_by_keys
 from office.public.publishing.sessions.public import Delegate, current_delegates
 from office.public.subscriptions.rules import MAX_WORDS, MIN_WORDS
 
-TOPIC = "topic"  # in a link, it stands for a category, a field or words
+THEME = "topic"  # in a link, it stands for a category, a field or words
 
 
 class Kind(StrEnum):
@@ -40,23 +36,19 @@ class Kind(StrEnum):
 
 
 class FollowedSubject(NamedTuple):
-    """Something that can be followed, such as a petition by its code or some words."""
-
     kind: str
     key: str
 
 
 class Directory:
-    """The subjects at one moment, in one language."""
-
     def __init__(self, connection: Connection, now: int, language: str) -> None:
         self._connection, self._now, self._language = connection, now, language
         self._today = localtime(now).date()
 
     def find(self, kind: str, key: str) -> FollowedSubject:
-        """Return the subject that a link or a form names, or raise `UserError`."""
+        """Return the topic that a link or a form names, or raise `UserError`."""
         key = " ".join(within(clean_input(key), 500).split())
-        if kind == TOPIC:
+        if kind == THEME:
             fields = Kind.FIELD if key in self.fields else Kind.WORDS
             kind = Kind.CATEGORY if key in CATEGORIES else fields
         if kind == Kind.WORDS and not MIN_WORDS <= len(normalize_text(key)) <= MAX_WORDS:
@@ -69,15 +61,14 @@ class Directory:
             raise UserError("subscriptions.no_subject")
         return FollowedSubject(kind, key)
 
-    def title(self, subject: FollowedSubject) -> str:
+    def title(self, topic: FollowedSubject) -> str:
         """Return the kind and the name, as in `Delegate: Lê Văn An`."""
-        kind = text(self._language, f"subscriptions.kind_{subject.kind}")
-        return f"{kind}: {self.name(subject) or text(self._language, 'subscriptions.not_public')}"
+        kind = text(self._language, f"subscriptions.kind_{topic.kind}")
+        return f"{kind}: {self.name(topic) or text(self._language, 'subscriptions.not_public')}"
 
-    def name(self, subject: FollowedSubject) -> str:
-        """Return a subject's name, or "" if it is not public."""
-        key = subject.key
-        match subject.kind:
+    def name(self, topic: FollowedSubject) -> str:
+        key = topic.key
+        match topic.kind:
             case Kind.PETITION:
                 found = find_by_keys(self._connection, [key], self._now)
                 return f"{key} · {found[0].title}" if found else ""
@@ -91,8 +82,8 @@ class Directory:
                 return self._gazetteer.on(commune, self._today).title if commune else ""
             case Kind.CATEGORY:
                 return self.categories.get(key, "")
-        is_field = subject.kind == Kind.FIELD and key in self.fields
-        return key if is_field or subject.kind == Kind.WORDS else ""
+        is_field = topic.kind == Kind.FIELD and key in self.fields
+        return key if is_field or topic.kind == Kind.WORDS else ""
 
     @cached_property
     def categories(self) -> dict[str, str]:

@@ -1,6 +1,6 @@
 """Subscribers and their digests, the daily messages with the news on what they follow.
 
-No table is written to the change log, so that an address can be erased. Sealed means encrypted.
+No table is written to the change log, so that an address can be erased.
 """
 
 from datetime import date
@@ -47,8 +47,6 @@ subscribers = Table(
 
 
 class Subscriber(Record, frozen=True):
-    """An e-mail address or a Zalo number that follows some subjects."""
-
     stored_in = subscribers
 
     id: int

@@ -2,8 +2,8 @@
 
 Progress is kept in these numbers and never in times, so a wrong clock loses or repeats nothing.
 
-An event is one piece of news. A subject is what a subscriber follows, such as a petition or some
-words, and a subscription's `since` is the last event before it was confirmed.
+A topic is what a subscriber follows, such as a petition or some words, and a subscription's
+`since` is the last event before it was confirmed.
 """
 
 from bisect import bisect_left, bisect_right
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 
 
 def last_event(connection: Connection) -> int:
-    """Return the highest number that an event has been given."""
     return connection.scalar(select(func.max(events.c.id))) or 0
 
 
@@ -48,13 +47,13 @@ class Timeline:
     def __init__(self, connection: Connection, now: int, language: str) -> None:
         numbers = {row.key: row.id for row in connection.execute(select(events))}
         public = PublicEvents(connection, now, language)
-        self._present = public.present_subject
+        self._present = public.present_topic
         self._events = {numbers[event.key]: event for event in public if event.key in numbers}
         self._numbers = sorted(self._events)
-        self._by_subject: dict[FollowedSubject, list[int]] = defaultdict(list)
+        self._by_topic: dict[FollowedSubject, list[int]] = defaultdict(list)
         for number in self._numbers:
-            for subject in self._events[number].subjects:
-                self._by_subject[subject].append(number)
+            for topic in self._events[number].topics:
+                self._by_topic[topic].append(number)
         self._words = cache(lambda number, fold: fold(self._events[number].words))
 
     def between(self, first: int, last: int, followed: Iterable[Subscription]) -> list[Event]:
@@ -66,17 +65,16 @@ class Timeline:
             number
             for subscription in followed
             if subscription.since is not None
-            for number in self._find(subscription.subject, max(first, subscription.since + 1), last)
+            for number in self._find(subscription.topic, max(first, subscription.since + 1), last)
         )
         return [self._events[number] for number in numbers]
 
-    def _find(self, subject: FollowedSubject, first: int, last: int) -> list[int]:
-        """Return the numbers of a subject's events from `first` to `last`."""
-        if subject.kind != Kind.WORDS:
-            return _within(self._by_subject.get(self._present(subject), []), first, last)
+    def _find(self, topic: FollowedSubject, first: int, last: int) -> list[int]:
+        if topic.kind != Kind.WORDS:
+            return _within(self._by_topic.get(self._present(topic), []), first, last)
         # Accents count if the subscriber typed any: `cầu` is not `câu`.
-        fold = _without_accents if subject.key.isascii() else _with_accents
-        wanted = fold(subject.key)
+        fold = _without_accents if topic.key.isascii() else _with_accents
+        wanted = fold(topic.key)
         candidates = _within(self._numbers, first, last)
         return [number for number in candidates if wanted in self._words(number, fold)]
 

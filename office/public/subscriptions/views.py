@@ -1,8 +1,4 @@
-"""The clerk's page: counts, sending now, and erasing an address on request.
-
-Subscribers follow subjects on the portal, such as a petition, and get a daily digest of news by
-e-mail or by Zalo, a messaging app.
-"""
+"""The clerk's page: counts, sending now, and erasing an address on request."""
 
 from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, func, select
@@ -55,7 +51,6 @@ def counts(connection: Connection, channel: Channel) -> Counts:
 
 
 def counts_by_kind(connection: Connection) -> dict[str, int]:
-    """Count the confirmed subscriptions to each kind of subject."""
     query = select(subscriptions.c.kind, func.count()).where(~store.PENDING)
     return {row[0]: row[1] for row in connection.execute(query.group_by(subscriptions.c.kind))}
 
@@ -92,7 +87,6 @@ def erase(request: PageRequest) -> Response:
 
 
 def send_now(request: PageRequest) -> Response:
-    """Check at once for news for all who have had no digest today."""
     with write(request.site.office) as connection:
         check_again(connection, request.today)
         run_now(connection, SEND)

@@ -1,8 +1,4 @@
-"""The questions that the secretariat has passed to a delegate, or to the chair.
-
-They come from voters. A group is a set of questions that are handled as one. The desk is the
-console from which the chair runs a sitting.
-"""
+"""The questions that the secretariat has passed to a delegate, or to the chair."""
 
 from sqlalchemy import ColumnElement
 from starlette.responses import JSONResponse, Response
@@ -36,7 +32,6 @@ def passed_to_user(request: PageRequest) -> dict[int, ColumnElement[bool]]:
 
 
 def own_questions(request: PageRequest) -> Response:
-    """Show a delegate the questions that were passed to them."""
     groups = [
         group
         for number, condition in passed_to_user(request).items()

@@ -32,7 +32,6 @@ class DecisionForm(Form):
     reply = LongTextField("voter_questions.field_reply", longest=8000)
 
     def require_for(self, state: str) -> None:
-        """Make the fields required that a decision needs."""
         for name in NEEDS.get(state, ()):
             self.fields[name].required = True
 

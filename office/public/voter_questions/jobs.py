@@ -1,7 +1,4 @@
-"""Closes the queue of voters' questions when its session ends, and erases leftovers daily.
-
-Leftovers are texts that remain after the voter's submission has been erased.
-"""
+"""Closes the queue of voters' questions when its session ends, and erases leftovers daily."""
 
 from datetime import timedelta
 

@@ -1,8 +1,6 @@
 """Adds questions to the queue, and records what the secretariat decides.
 
-A group is a set of voters' questions that the secretariat handles as one, under one wording. A
-question has the id of its submission, which holds what the voter sent. The submission's track is
-the procedure that handles it.
+A question has the id of its submission, which holds what the voter sent.
 """
 
 from collections.abc import Sequence
@@ -57,7 +55,6 @@ def receive(tx: Change, submission: int, session: int, topic: str = "") -> None:
 
 
 def add(tx: Change, submission: int, session: int, topic: str, *, by_hotline: bool) -> None:
-    """Insert a new question under its session's next number."""
     tx.insert(
         questions,
         id=submission,
@@ -71,7 +68,6 @@ def add(tx: Change, submission: int, session: int, topic: str, *, by_hotline: bo
 
 
 def decision_of(question: VoterQuestion) -> Decision:
-    """Return the decision that a question has now."""
     return Decision(
         question.state, question.person, question.recipient, question.due, question.reason
     )

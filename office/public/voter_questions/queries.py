@@ -1,8 +1,4 @@
-"""Reads which session takes questions, and the groups of questions in its queue.
-
-The questions come from voters. A submission is what a citizen sent through the portal, stored
-sealed (encrypted). Its track is the procedure that handles it. `seal` is the key that decrypts it.
-"""
+"""Reads which session takes questions, and the groups of questions in its queue."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -33,8 +29,6 @@ STANDING = QUESTIONS.where(questions.c.state != State.ERASED)
 
 
 class QueuedQuestion(VoterQuestion, frozen=True):
-    """A row of `QUESTIONS`: a question with its sealed texts and its submission's times."""
-
     wording: bytes | None
     reply: bytes | None
     content: bytes | None
@@ -90,7 +84,6 @@ def count(connection: Connection, *where: ColumnElement[bool]) -> int:
 
 
 def count_groups(connection: Connection, session: int) -> dict[str, int]:
-    """Count a session's groups by state."""
     query = STANDING.with_only_columns(questions.c.state, func.count(questions.c.number.distinct()))
     query = query.where(questions.c.session == session).group_by(questions.c.state)
     return dict(connection.execute(query).all())
@@ -127,7 +120,6 @@ def without_senders(seal: Key, rows: Iterable[QueuedQuestion], wording: str) -> 
 
 
 def _group(seal: Key, rows: list[QueuedQuestion]) -> Group:
-    """Build a group from its questions, decrypting its wording and its reply."""
     first = rows[0]
     wording = unseal(seal, first.wording).text
     if not wording:

@@ -1,7 +1,4 @@
-"""The page on which the secretariat edits a question and decides on it.
-
-A group is a set of voters' questions that the secretariat handles as one, under one wording.
-"""
+"""The page on which the secretariat edits a question and decides on it."""
 
 from datetime import timedelta
 
@@ -31,7 +28,6 @@ from office.text.privacy.forms import may_send
 
 
 def question_page(request: PageRequest) -> Response:
-    """Show a question's group with the form for the decision."""
     return _show(request, get_session(request))
 
 
@@ -59,7 +55,6 @@ def decide(request: PageRequest) -> Response:
 
 
 def separate(request: PageRequest) -> Response:
-    """Take the question that the URL names out of its group."""
     context, question = get_session(request), parse_id(request.path["id"])
 
     def work(tx: Change) -> bool:
@@ -80,7 +75,6 @@ def _get_group(connection: Connection, request: PageRequest, context: SessionCon
 
 
 def _offer_delegates(form: DecisionForm, context: SessionContext) -> DecisionForm:
-    """Fill the form's choice of delegates, and return the form."""
     form.person.choices = {delegate.id: delegate.listed for delegate in roster_of(context.meeting)}
     return form
 

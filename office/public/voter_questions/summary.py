@@ -1,7 +1,4 @@
-"""The printed summary of voters' questions. It has only what the secretariat has passed on.
-
-A group is a set of voters' questions that the secretariat handles as one, under one wording.
-"""
+"""The printed summary of voters' questions. It has only what the secretariat has passed on."""
 
 from functools import partial
 
@@ -26,7 +23,6 @@ from office.text.official.files import official_pdf
 
 
 def page(request: PageRequest) -> Response:
-    """Show the summary as a sheet to print."""
     context = get_session(request)
     path = queue_path(context.number)
     return render(
@@ -43,13 +39,11 @@ def page(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
-    """Send the summary as a PDF."""
     printout = _printout(request, get_session(request))
     return download(request, make_file(official_pdf, printout), f"{printout.key}.pdf", inline=True)
 
 
 def _printout(request: PageRequest, context: SessionContext) -> Printout:
-    """Build the summary: the counts, and a table of the passed questions by topic."""
     language, number, sessions = request.user.language, context.number, request.site.sessions
     t, topics = partial(text, language), topics_of(context.meeting)
     counted = {

@@ -1,6 +1,6 @@
 """The queue of voters' questions. All words are sealed, in tables that are not logged.
 
-Sealed means encrypted. A question has the id of its submission, which holds what the voter sent.
+A question has the id of its submission, which holds what the voter sent.
 """
 
 from datetime import date

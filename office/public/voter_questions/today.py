@@ -49,7 +49,6 @@ def link_to_queue(request: PageRequest, subject: str) -> str | None:
 
 
 def _for_secretariat(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each session's unread questions, and for its owed answers."""
     t = partial(text, request.user.language)
     owed = request.db.execute(OWED).all()
     for session, state, count, due in owed:
@@ -64,7 +63,6 @@ def _for_secretariat(request: PageRequest) -> Iterator[Todo]:
 
 
 def _for_delegate(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if questions have been passed to the user."""
     t = partial(text, request.user.language)
     conditions = [
         (questions.c.session == key) & where for key, where in passed_to_user(request).items()

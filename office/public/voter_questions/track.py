@@ -1,9 +1,4 @@
-"""Tells the voter who holds a question's code what has become of it.
-
-A submission is what a citizen sent through the portal, stored sealed (encrypted). A track is the
-procedure that handles one, here as a question. `cleared` marks a text that the staff have approved
-for the voter to read.
-"""
+"""Tells the voter who holds a question's code what has become of it."""
 
 from functools import partial
 

@@ -1,8 +1,4 @@
-"""The secretariat's queue: opening it, deciding on many questions, and typing one in.
-
-The queue holds voters' questions for a session. A group is a set of voters' questions that the
-secretariat handles as one, under one wording. A view is a tab of the queue.
-"""
+"""The secretariat's queue: opening it, deciding on many questions, and typing one in."""
 
 from datetime import date
 
@@ -32,7 +28,6 @@ PAGE_SIZE = 50
 
 
 def queue(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show one page of a session's questions in the chosen view."""
     context = get_session(request)
     view = request.query["view"] if request.query.get("view") in VIEWS else "new"
     number = context.number
@@ -121,7 +116,6 @@ def _bulk_decision(action: str, reason: str) -> Decision:
 
 
 def hotline(request: PageRequest) -> Response:
-    """Show or save the form for a question that came by telephone."""
     context = get_session(request)
     form = HotlineForm(request.user.language, request.form or None)
     form.topic.choices = topics_of(context.meeting)

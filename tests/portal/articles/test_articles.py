@@ -10,6 +10,7 @@ from office.kit.changes import change
 from office.kit.council.store import save
 from office.public.news import operations
 from office.public.news.queries import get_draft
+from office.public.news.tables import ArticleText
 from tests.hub.auth.hall import THE_HUB
 from tests.office.public.news.editing import edit, figure, press, publish
 from tests.office.public.publishing.published import published
@@ -45,8 +46,8 @@ def test_a_correction_keeps_its_place_among_the_pages(backoffice, public):
     clerk, citizen = backoffice.clerk, public.guest()
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         for number in range(1, 22):
-            values = {"title": f"Tin {number}", "body": "<p>Tin.</p>", "category": "other"}
-            id = operations.create(tx.connection, "news", tx.now, **values)
+            text = ArticleText(title=f"Tin {number}", body="<p>Tin.</p>", category="other")
+            id = operations.create(tx.connection, "news", tx.now, text)
             operations.approve(tx, get_draft(tx.connection, id))
     backoffice.now += SECOND
     edit(clerk, "/office/news/1", title="Tin đã sửa")
@@ -74,7 +75,7 @@ def test_a_link_to_a_module_that_is_off_becomes_text(backoffice, public):
     body = '<p><a href="/contact/complaint">Gửi đơn</a> hoặc <a href="/contact">liên hệ</a>.</p>'
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         id = operations.create(
-            tx.connection, "news", tx.now, title="Tin", body=body, category="other"
+            tx.connection, "news", tx.now, ArticleText(title="Tin", body=body, category="other")
         )
         operations.approve(tx, get_draft(tx.connection, id))
         save(tx, modules_off="letters")

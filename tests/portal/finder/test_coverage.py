@@ -13,7 +13,7 @@ from office.public.publishing.meetings.offers import draft_of
 from office.public.publishing.meetings.public import MEETINGS, Meeting
 from office.public.publishing.sessions.public import SESSIONS, Session
 from office.public.publishing.sessions.shapes import Minutes
-from office.public.publishing.weeks.public import WEEKS, Line, Week
+from office.public.publishing.weeks.public import WEEKS, ScheduleEntry, Week
 from tests.office.public.publishing.published import published
 from tests.portal.finder.helpers import hits
 
@@ -41,7 +41,9 @@ def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) 
         kept = tx.insert(choices, entry=entry, audience=2, wording="")
         blank = {"day": day, "hours": "", "chair": "", "attendees": "", "place": ""}
         titles = {kept: "Giao ban quý", kept + 1: "Giao ban zzrut"}
-        shown = (Line(choice=n, title=it, tentative=False, **blank) for n, it in titles.items())
+        shown = (
+            ScheduleEntry(choice=n, title=it, tentative=False, **blank) for n, it in titles.items()
+        )
         week = Week(first=day, last=day, lines=tuple(shown))
         editions.publish(tx, WEEKS, week.key, EditionDraft(title="", day=day, content=week))
     citizen = public.guest()

@@ -1,9 +1,4 @@
-"""Lists the issued conclusions of supervisions for the office's publishing page.
-
-A supervision is an inquiry by the council or one of its bodies. An offer is something that the
-office could publish now, and its draft is the content that would be stored as a new public version
-(an edition).
-"""
+"""Lists the issued conclusions of supervisions for the office's publishing page."""
 
 from collections.abc import Iterator
 
@@ -20,7 +15,6 @@ from office.text.privacy.reporters import mask_personal_data
 
 
 def drafts(connection: Connection) -> Iterator[Conclusion]:
-    """Yield each issued conclusion as it would be published, without personal data."""
     for supervision, resolution, tasks in list_supervisions(connection, CONCLUDED):
         # A conclusion has its number, day and fixed text once it is issued.
         assert supervision.notation is not None

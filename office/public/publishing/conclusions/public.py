@@ -1,9 +1,4 @@
-"""What the portal may read of conclusions: words as published, progress as of now.
-
-A conclusion is the final paper of a supervision, an inquiry by the council or one of its bodies.
-Its notation is its official number. An edition is one stored, unchangeable version of something
-published on the portal.
-"""
+"""What the portal may read of conclusions: words as published, progress as of now."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -29,8 +24,6 @@ CONCLUSIONS = "conclusions"
 
 
 class Conclusion(Struct, frozen=True, kw_only=True):
-    """A supervision's conclusion as its edition stores it."""
-
     key: str  # the supervision's id
     notation: str
     day: date
@@ -89,6 +82,5 @@ def conclusion(connection: Connection, key: str, now: int, version: int = 0) -> 
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
-    """Return the day on which each public version appeared."""
     published = editions.versions(connection, CONCLUSIONS, key, now)
     return {version: localtime(at).date() for version, at in published.items()}

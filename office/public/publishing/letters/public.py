@@ -1,9 +1,6 @@
 """What a letter's code shows: its days and steps.
 
 Nothing is read of its writer, its class, its content or the body that handles it.
-
-A letter is a citizen's complaint, denunciation or the like. Its writer gets a secret code with
-which to follow it on the portal.
 """
 
 from datetime import date
@@ -25,7 +22,6 @@ class LetterStatus(Struct, frozen=True):
 
 
 def letter(connection: Connection, settings: Settings, digits: str) -> LetterStatus | None:
-    """Return the status of the letter whose code has these digits, or None."""
     id = letter_in(connection, settings, digits)
     query = select(*letters.c["received", "state", "due"]).filter_by(id=id)
     if not (row := connection.execute(query).first()):

@@ -1,7 +1,4 @@
-"""The pages on which the office gives the portal its council's look.
-
-The look is its names, contacts, emblem and statement of accessibility.
-"""
+"""The pages on which the office gives the portal its council's look."""
 
 import io
 from functools import partial
@@ -27,7 +24,6 @@ EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
 def look_page(request: PageRequest) -> Response:
-    """Show and save the form with the council's names, emblem and statement of accessibility."""
     try:
         chosen = _chosen_emblem(request)
     except UserError as error:
@@ -45,7 +41,6 @@ def _render_page(request: PageRequest, **values: object) -> Response:
 
 
 def _stored(look: Look) -> dict[str, object]:
-    """Return the stored look as the form's initial values."""
     return structs.asdict(look) | {"size": "commune" if look.small else "province"}
 
 

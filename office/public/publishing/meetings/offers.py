@@ -1,8 +1,4 @@
-"""The meetings and days of reception that the office can publish.
-
-At both, citizens can meet delegates. An offer is something that the office could publish now, and
-its draft is the content that would be stored as a new public version (an edition).
-"""
+"""The meetings and days of reception that the office can publish."""
 
 from datetime import timedelta
 

@@ -1,8 +1,4 @@
-"""What the portal may read of the occasions to meet delegates.
-
-These are voters' meetings, and the days on which a delegate receives citizens. An edition is one
-stored, unchangeable version of something published on the portal.
-"""
+"""What the portal may read of the occasions to meet delegates."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -59,7 +55,6 @@ def meetings(connection: Connection, now: int) -> list[Meeting]:
 
 
 def upcoming_meetings(connection: Connection, now: int) -> list[Meeting]:
-    """Return the public meetings of today and later."""
     today = localtime(now).date()
     return [entry for entry in meetings(connection, now) if entry.day >= today]
 
@@ -79,7 +74,6 @@ def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
 
 
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
-    """Return a public meeting, in its newest version unless one is named, or None."""
     return _KIND.one(connection, key, now, version)
 
 
@@ -91,8 +85,6 @@ def communes_meant(connection: Connection, raw_value: str, day: date) -> set[str
 
 
 class _Plan(NamedTuple):
-    """When and where the office has a meeting now."""
-
     day: date
     starts: str
     ends: str
@@ -101,7 +93,6 @@ class _Plan(NamedTuple):
 
 
 def _plans(connection: Connection) -> dict[str, _Plan]:
-    """Return by key the plans of the meetings and days of reception."""
     cancelled = voter_meetings.c.state.in_((Stage.CANCELLED, Stage.DECLINED))
     queries = {
         "voters": select(*voter_meetings.c["id", "day", "hour", "ends", "venue"], cancelled),

@@ -13,7 +13,6 @@ from office.public.publishing.meetings.public import MEETINGS, upcoming_meetings
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if a published meeting differs from the office's present plan."""
     shown = upcoming_meetings(request.db, request.now)
     planned = set(planned_meetings(request.db, request.now) if shown else ())
     if stale := [

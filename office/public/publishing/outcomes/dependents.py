@@ -1,8 +1,6 @@
 """Names the public pages that depend on a source, and adds to-dos once the source has changed.
 
-A source is the office's own record from which a public page was made, and a subject is its key,
-such as `petition:12`. An edition is one published version of the page; `acts` logs who published or
-withdrew it. The private generators yield a page's kind, key and name.
+The private generators yield a page's kind, key and name.
 """
 
 from collections.abc import Collection, Iterator
@@ -51,7 +49,6 @@ def public_pages(request: PageRequest, subjects: Collection[str]) -> Iterator[De
 
 
 def _edition_of(connection: Connection, subject: Subject) -> tuple[str, str] | None:
-    """Return the kind and key under which a subject is published."""
     key = subject.key
     if subject.kind == "supervision" and key.endswith(":conclusion"):
         return CONCLUSIONS, key.partition(":")[0]

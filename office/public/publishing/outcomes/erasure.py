@@ -1,9 +1,6 @@
 """Erases the editions of what may no longer be public. The readers hide it even before that.
 
-An edition is one stored, unchangeable version of something published on the portal. It is "lost" if
-the office's record from which it was made has been erased, annulled or taken back. A wording is a
-resolution's typed text, and a proof is a published attachment of a report. The ledger is the
-register of the promises made in answer to delegates, and of their tasks.
+It is "lost" if the office's record from which it was made has been erased, annulled or taken back.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,8 +1,4 @@
-"""The page on which a clerk chooses the reports' files that go public with a thing.
-
-The thing is a resolution, promise, conclusion or petition. The reports are those on its tasks, and
-the answers to a petition. A chosen file is called a proof.
-"""
+"""The page on which a clerk chooses the reports' files that go public with a thing."""
 
 from collections.abc import Mapping
 
@@ -42,8 +38,7 @@ MOST_NEW = 20  # in one press: cleaning a photo takes up to a second
 class ProofChoices:
     """The files of the reports and answers that a thing shows, and those that are chosen.
 
-    `papers` has each report's or answer's title, number and files. `chosen` has the stored proofs
-    by attachment.
+    `papers` has each report's or answer's title, number and files.
     """
 
     def __init__(self, request: PageRequest) -> None:
@@ -80,7 +75,6 @@ def choose(
     error: UserError | None = None,
     passages: Mapping[int, Mapping[str, int]] | None = None,
 ) -> Response:
-    """Show the files that can be published as proof, and any `passages` to be confirmed."""
     offered = ProofChoices(request)
     ticked = (
         request.form_lists.get("file", ()) if error else [str(entry) for entry in offered.chosen]
@@ -126,14 +120,12 @@ def save(request: PageRequest) -> Response:
 
 
 def show_file(request: PageRequest) -> Response:
-    """Send one of the offered files for the clerk to read."""
     return send_attachment(request, ProofChoices(request).files)
 
 
 def _proof_values(
     request: PageRequest, offered: ProofChoices, attached: AttachedFile
 ) -> dict[str, object]:
-    """Check a ticked file and its title, make its public copy, and return the row to store."""
     title = mask_personal_data(
         within(tidy(request.form.get(f"title-{attached.id}", "")), LONGEST_TITLE)
     )

@@ -1,7 +1,4 @@
-"""What the portal may read of the reports' files.
-
-A proof is an attachment that was published with a task's report or a petition's answer.
-"""
+"""What the portal may read of the reports' files."""
 
 import re
 from collections.abc import Callable

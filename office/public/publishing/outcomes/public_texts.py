@@ -1,9 +1,4 @@
-"""The free texts of what is published, and the clerk's edits of them.
-
-A free text is one that people wrote, and so may hold personal data. An edit replaces it on the
-portal only; its source is the text in the office's register. An offer is something that could be
-published now, and an edition is one version that was.
-"""
+"""The free texts of what is published, and the clerk's edits of them."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -24,7 +19,7 @@ from office.public.publishing.outcomes.work import PublishedStatement, Published
 from office.public.publishing.petitions.shapes import Origin, PublishedPetition
 from office.public.publishing.promises.shapes import PublishedPromise
 from office.public.publishing.resolutions.shapes import PublishedResolution
-from office.public.publishing.weeks.public import Line, Week
+from office.public.publishing.weeks.public import ScheduleEntry, Week
 from office.text.privacy.detection import flagged_kinds
 from office.text.privacy.redaction import MASK
 from office.text.privacy.reporters import NUMBER
@@ -48,7 +43,7 @@ _FIELDS: dict[type, dict[str, str]] = {
     PublishedTask: {"title": "outcomes.task", "report": ""},
     PublishedStatement: {"text": "outcomes.text_answer", "proofs": ""},
     Week: {"lines": ""},
-    Line: {
+    ScheduleEntry: {
         "title": "calendars.content",
         "chair": "calendars.chair",
         "attendees": "calendars.attendees",
@@ -59,7 +54,6 @@ _FIELDS: dict[type, dict[str, str]] = {
 
 
 def free_texts(content: object) -> dict[str, str]:
-    """Return each free text of some content, with the key of its label."""
     return dict(_labelled(content, ""))
 
 

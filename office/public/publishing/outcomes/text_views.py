@@ -1,8 +1,4 @@
-"""The page on which a clerk edits texts for the portal, such as to remove personal data.
-
-The office's register keeps the originals, here called sources. An offer is the thing that could be
-published.
-"""
+"""The page on which a clerk edits texts for the portal, such as to remove personal data."""
 
 from starlette.responses import Response
 
@@ -24,7 +20,6 @@ LONGEST = 20_000  # as an imported answer
 
 
 def edit(request: PageRequest) -> Response:
-    """Show a thing's public texts; mask personal data in them, or save the clerk's edits."""
     _, offer = requested_offer(request)
     labels = truthy_or_404(free_texts(offer.source))
     sources = {fingerprint_of(value): value for value in labels}

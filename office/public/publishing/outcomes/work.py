@@ -1,8 +1,4 @@
-"""A task as the public sees it: its words as published, its state as the office has it now.
-
-A task is what a body must do because of a resolution, promise, conclusion or petition; `Work` is
-the office's record of one. A proof is a published attachment of the body's report.
-"""
+"""A task as the public sees it: its words as published, its state as the office has it now."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -106,7 +102,6 @@ def _with_texts(task: PublishedTask, edition: PublishedTask) -> PublishedTask:
 
 
 def files_of(published: Iterable[PublishedTask]) -> list[str]:
-    """Return the digests of the proofs in some tasks' reports."""
     return [proof.file for task in published if task.report for proof in task.report.proofs]
 
 

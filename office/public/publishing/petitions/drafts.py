@@ -1,8 +1,6 @@
 """Builds the public form of all petitions, in a few queries.
 
-A petition is a request that voters raised, which the office sends to a body for an answer. Like
-petitions are merged into one, their head; each is then an origin of it. A voice is what the voters
-of one origin said of the result.
+Like petitions are merged into one, their head; each is then an origin of it.
 """
 
 from collections import defaultdict

@@ -1,8 +1,6 @@
 """What the portal may read of petitions: words as published, their course as of now.
 
-A petition is a request that voters raised, and its course is how far its handling has got. Its key
-is its code, such as `KN-0012`. An answer is "returned" if it was sent back to the body that gave
-it. An edition is one stored, unchangeable version of something published on the portal.
+An answer is "returned" if it was sent back to the body that gave it.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -52,7 +50,6 @@ _CODES = select(_ROW.code).where(SENT).order_by(_ROW.number)
 def _check(
     reading: Reading, stored: Sequence[Edition[PublishedPetition]]
 ) -> Iterator[PublishedPetition]:
-    """Yield the petitions that are still with a body or answered, and their standing files."""
     codes = _CODES.where(_ROW.code == stored[0].key) if len(stored) == 1 else _CODES
     sent, proofs = set(reading.connection.scalars(codes)), StandingProofs(reading.connection)
     for petition in (edition.content for edition in stored if edition.key in sent):
@@ -64,12 +61,10 @@ _KIND = PublicKind(PETITIONS, PublishedPetition, _check)
 
 
 def petitions(connection: Connection, now: int) -> list[PublishedPetition]:
-    """Return the public petitions, the latest first."""
     return _KIND.every(connection, now)
 
 
 def find_by_keys(connection: Connection, keys: Iterable[str], now: int) -> list[PublishedPetition]:
-    """Return those of some petitions that are public."""
     codes = connection.scalars(_CODES.where(_ROW.code.in_(list(keys)))).all()
     return list(filter(None, (_KIND.one(connection, code, now) for code in codes)))
 
@@ -110,7 +105,6 @@ def course(connection: Connection, key: str, now: int, version: int = 0) -> Peti
 def statuses_by_key(
     connection: Connection, public: Iterable[PublishedPetition]
 ) -> dict[str, dict[str, Any]]:
-    """Return by key the state, body and deadlines of many petitions, in one query."""
     keys = {petition.key for petition in public}
     sent = fetch_all(connection, tables.Petition, select(tables.petitions).where(SENT))
     return {stored.code: _status_fields(stored) for stored in sent if stored.code in keys}
@@ -126,7 +120,6 @@ def returned_answers(connection: Connection) -> dict[str, list[bool]]:
 
 
 def _status_fields(stored: tables.Petition) -> dict[str, Any]:
-    """Return those fields of `PetitionProgress` that come from the petition's own row."""
     same = ("state", "body", "helping", "committee", "sent_on", "result_due", "answered_on")
     return {name: getattr(stored, name) for name in same} | {
         "result": stored.result if stored.state == State.EVALUATED else "",

@@ -1,8 +1,4 @@
-"""Takes a person out of what was published of a petition.
-
-An edition is one stored, unchangeable version of something published on the portal. An edit is a
-clerk's replacement, for the portal, of a text in the register of petitions.
-"""
+"""Takes a person out of what was published of a petition."""
 
 from collections.abc import Callable, Mapping
 

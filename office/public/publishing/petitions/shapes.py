@@ -1,8 +1,4 @@
-"""All that is public of a petition. It names places and offices, never a voter.
-
-A petition is a request that voters raised. An edition is one stored, unchangeable version of
-something published on the portal.
-"""
+"""All that is public of a petition. It names places and offices, never a voter."""
 
 from datetime import date
 
@@ -65,8 +61,6 @@ class Place(Struct, frozen=True):
 
 
 class PetitionProgress(Struct, frozen=True, kw_only=True):
-    """Where a published petition stands now."""
-
     petition: PublishedPetition
     state: str
     result: str  # empty until the committee has judged the last answer

@@ -1,9 +1,4 @@
-"""Reads the promises from the ledger, which holds nothing of a closed sitting or a secret.
-
-The ledger is the register of the promises made in answer to delegates, and of their tasks. A thread
-is what belongs together in it: a question with its promises, petitions, resolutions' articles and
-tasks.
-"""
+"""Reads the promises from the ledger, which holds nothing of a closed sitting or a secret."""
 
 from collections.abc import Iterator
 
@@ -31,7 +26,6 @@ def in_ledger(connection: Connection) -> Iterator[tuple[PublishedPromise, list[W
 
 
 def drafts(connection: Connection) -> list[PublishedPromise]:
-    """Return every promise of the ledger as it would be published, with its tasks."""
     return [
         replace(promise, tasks=build_public_tasks(connection, work))
         for promise, work in in_ledger(connection)

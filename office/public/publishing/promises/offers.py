@@ -1,8 +1,4 @@
-"""Lists the promises made in answer to delegates for the office's publishing page.
-
-An offer is something that the office could publish now, and its draft is the content that would be
-stored as a new public version (an edition).
-"""
+"""Lists the promises made in answer to delegates for the office's publishing page."""
 
 from office.public.publishing.editions import EditionDraft
 from office.public.publishing.kinds import Kind, make_offers

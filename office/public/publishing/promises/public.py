@@ -1,8 +1,4 @@
-"""What the portal may read of promises: words as published, progress as of now.
-
-The ledger is the register of the promises made in answer to delegates, and of their tasks. An
-edition is one stored, unchangeable version of something published on the portal.
-"""
+"""What the portal may read of promises: words as published, progress as of now."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -67,7 +63,6 @@ _KIND = PublicKind(PROMISES, PublishedPromise, _check, _within)
 
 
 def promises(connection: Connection, now: int) -> list[PublishedPromise]:
-    """Return the public promises, the latest first."""
     return _KIND.every(connection, now)
 
 
@@ -82,7 +77,6 @@ def promise(
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
-    """Return the day on which each public version appeared."""
     result = editions.versions(connection, PROMISES, key, now)
     return {version: localtime(at).date() for version, at in result.items()}
 

@@ -1,9 +1,4 @@
-"""All that is public of a promise.
-
-A promise is a commitment made in answer to a delegate's question, and the ledger is the office's
-register of them. Its verdict says whether it was kept. An edition is one stored, unchangeable
-version of something published on the portal.
-"""
+"""All that is public of a promise."""
 
 from datetime import date
 from enum import StrEnum, auto
@@ -18,7 +13,6 @@ PROMISES = "promises"
 
 
 def promise_key(ledger_id: str) -> str:
-    """Return the key under which a promise is published: `3-120` for the ledger's `3:120`."""
     return ledger_id.replace(":", "-", 1)
 
 
@@ -88,7 +82,6 @@ class PublishedPromise(Struct, frozen=True, kw_only=True):
         return describe(self.judgement(today), language)
 
     def outcome(self, today: date) -> Outcome:
-        """Return how the promise stands today, in more detail than its verdict."""
         judgement = self.judgement(today)
         if judgement.reason in _BY_REASON:
             return _BY_REASON[judgement.reason]

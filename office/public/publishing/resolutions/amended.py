@@ -1,7 +1,4 @@
-"""Proposes a resolution's text after an amendment. A clerk checks it before it is kept.
-
-A block is a paragraph or table, and a notation is a resolution's official number.
-"""
+"""Proposes a resolution's text after an amendment. A clerk checks it before it is kept."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -12,14 +9,13 @@ from office.decisions.record.resolutions.text.pieces import Piece
 from office.text.official.document import Block
 
 
-def pieces_of(blocks: Sequence[Block]) -> list[Piece]:
+def fragments_of(blocks: Sequence[Block]) -> list[Piece]:
     """Return the blocks with keys by position, as the code that applies amendments takes them."""
     return [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
 
 
 def as_typed(blocks: Sequence[Block]) -> str:
-    """Return blocks as plain text, as a clerk would type them."""
-    return "\n".join(piece.text for piece in pieces_of(blocks))
+    return "\n".join(fragment.text for fragment in fragments_of(blocks))
 
 
 def propose_amended_text(
@@ -29,10 +25,10 @@ def propose_amended_text(
 
     Those that leave doubt are skipped, and so are those meant for another resolution.
     """
-    text = Amending(pieces_of(before), literal=True)
+    text = Amending(fragments_of(before), literal=True)
     for at, amendment in enumerate(read_amendments(as_typed(amending).splitlines())):
         is_meant = amendment.citation is None or amendment.citation.number == notation
         if is_meant and amendment.order and not amendment.attached:
             with suppress(Doubt):
                 text.carry_out(amendment.order, f"a{at}")
-    return [piece.block for piece in text.pieces]
+    return [fragment.block for fragment in text.pieces]

@@ -1,8 +1,7 @@
 """Publishes or withdraws all imported acts of the overview's list with one action.
 
-An imported act is a legal document that was imported into the law library. The overview is the
-office's publishing page. The table `acts` is something else: the log of decisions to publish or
-withdraw. A digest is the hash of the content that the clerk saw.
+The table `acts` is something else: the log of decisions to publish or withdraw. A digest is the
+hash of the content that the clerk saw.
 """
 
 from collections.abc import Iterator
@@ -149,7 +148,6 @@ def _publish(job: Job[ActsArgs]) -> Outcome:
 
 
 def _withdraw(job: Job[ActsArgs]) -> Outcome:
-    """Withdraw the job's acts from the portal, batch by batch."""
     for keys in _batches(job):
         with change(job.office, _acting_user(job), job.now) as tx:
             job.require_lease(tx.connection)

@@ -1,15 +1,11 @@
-"""Lays two texts of a resolution over each other, and says which amendment made each change.
-
-A `Wording` is the resolution's whole text as issued or after one amendment. A block is a paragraph
-or table, and a `Place` is its article, clause and point.
-"""
+"""Lays two texts of a resolution over each other, and says which amendment made each change."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.decisions.record.resolutions.text.pieces import Piece, tidy, units_of
-from office.public.publishing.resolutions.amended import pieces_of
+from office.public.publishing.resolutions.amended import fragments_of
 from office.sessions.documents.compare.clauses import Clause, Place
 from office.sessions.documents.compare.rules import compare, merged_words
 from office.text.official.document import Block, Paragraph, Table
@@ -68,9 +64,12 @@ def passages(texts: Sequence[Wording]) -> list[Passage]:
 
 def _clauses(blocks: Sequence[Block]) -> list[Clause]:
     """Return blocks as clauses to compare. A clause's `page` is its block's index."""
-    pieces = pieces_of(blocks)
-    units = units_of(pieces)
-    return [Clause(units[piece.key].place, tidy(piece.text), at) for at, piece in enumerate(pieces)]
+    fragments = fragments_of(blocks)
+    units = units_of(fragments)
+    return [
+        Clause(units[fragment.key].place, tidy(fragment.text), at)
+        for at, fragment in enumerate(fragments)
+    ]
 
 
 def _drawable(passage: Passage) -> Iterator[Passage]:

@@ -1,9 +1,8 @@
 """Reads from the office's registers the resolutions that may be public.
 
 A resolution is recorded (`kept`) if it was adopted in a session that was held here, and typed if a
-clerk entered it by its number. An imported act is a legal document that was imported into the law
-library. A notation is an official number, and force is whether an act applies. The public key names
-an act on the portal, and differs from its key in the register.
+clerk entered it by its number. The public key names an act on the portal, and differs from its key
+in the register.
 """
 
 import re
@@ -39,7 +38,7 @@ from office.papers.outgoing.operations import State
 from office.papers.outgoing.tables import outgoing
 from office.public.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.public.publishing.outcomes.work import build_public_tasks
-from office.public.publishing.papers import Correction, FiledPaper, corrections, filed_papers
+from office.public.publishing.papers import Correction, FiledVersion, corrections, filed_versions
 from office.public.publishing.resolutions.library_texts import with_text
 from office.public.publishing.resolutions.shapes import (
     Origin,
@@ -81,7 +80,6 @@ def library_key(key: str) -> str:
 
 
 def public_key(connection: Connection, act: IssuedResolution) -> str:
-    """Return the key under which a resolution or an imported act is published."""
     typed = select(entered.c.id).where(TYPED, entered.c.id == act.id)
     return _public_key(act, typed=bool(connection.scalar(typed)))
 
@@ -122,12 +120,10 @@ class Register:
         self._keys = self.open.keys() if keys is None else self.open.keys() & set(keys)
 
     def work(self, key: str) -> list[Work]:
-        """Return a resolution's tasks."""
         return self._work[key]
 
     @cached_property
     def _work(self) -> dict[str, list[Work]]:
-        """The tasks of the wanted resolutions, by public key."""
         rows = {key: self._recorded.get(self.open[key].key) for key in self._keys}
         owners = {key: subject_of(row.session, row.item) for key, row in rows.items() if row}
         found: dict[str, list[Work]] = {subject: [] for subject in owners.values()}
@@ -176,12 +172,11 @@ class Register:
         return SignedPaper(row.pdf or "", self._filed[row.pdf], self._corrections.get(row.paper))
 
     @cached_property
-    def _filed(self) -> dict[str | None, list[FiledPaper]]:
-        """The copies in the dossiers of the recorded resolutions' signed files, by digest."""
+    def _filed(self) -> dict[str | None, list[FiledVersion]]:
         of_resolutions = OPEN.with_only_columns(outgoing.c.pdf).order_by(None).correlate(None)
         is_copy = renditions.c.source.in_(of_resolutions) & (renditions.c.state == "ready")
         found = defaultdict(list)
-        for paper in filed_papers(self._connection, is_copy):
+        for paper in filed_versions(self._connection, is_copy):
             found[paper.source].append(paper)
         return found
 
@@ -190,7 +185,6 @@ class Register:
         return corrections(self._connection)
 
     def draft(self, key: str) -> PublishedResolution:
-        """Return a resolution as it would be published, with its texts and tasks."""
         act, work = self.open[key], self.work(key)
         resolution = self.heading(key)
         typed = self._typed_texts.get(act.key, {})

@@ -1,8 +1,4 @@
-"""The text of an imported act, as the portal shows it and as it is checked for personal data.
-
-An imported act is a legal document that was imported into the law library; `act` is its key there.
-A wording is its whole text from a certain day on.
-"""
+"""The text of an imported act, as the portal shows it and as it is checked for personal data."""
 
 from collections.abc import Iterator
 

@@ -1,8 +1,4 @@
-"""Lists resolutions and the law library's acts for the office's publishing page.
-
-An offer is something that the office could publish now, and its draft is the content that would be
-stored as a new public version (an edition).
-"""
+"""Lists resolutions and the law library's acts for the office's publishing page."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, Engine

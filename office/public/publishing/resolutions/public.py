@@ -1,10 +1,4 @@
-"""What the portal may read of resolutions: words as published, force and progress as of now.
-
-An act is a legal document in the law library, and a notation is its official number. Force is
-whether it applies, and a relation is what one act does to another, such as amending it. A wording
-is the whole text as issued or after an amendment. An edition is one stored, unchangeable version of
-something published on the portal.
-"""
+"""What the portal may read of resolutions: words as published, force and progress as of now."""
 
 from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from datetime import date
@@ -208,13 +202,11 @@ def grounds(connection: Connection, act: Act, asked: str, language: str, now: in
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
-    """Return the day on which each public version appeared."""
     result = editions.versions(connection, RESOLUTIONS, key, now)
     return {version: localtime(at).date() for version, at in result.items()}
 
 
 def _frozen(edition: Edition[PublishedResolution]) -> PublishedResolution:
-    """Return an edition's resolution as it was published, with its version and time."""
     return replace(edition.content, version=edition.version, published_at=edition.shows_at)
 
 

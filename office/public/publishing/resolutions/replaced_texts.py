@@ -1,8 +1,4 @@
-"""Publishes an act again when a clerk takes another text for it in the library.
-
-An act is a legal document in the law library. Flagged words are those that may be personal data,
-and an edition is one published version.
-"""
+"""Publishes an act again when a clerk takes another text for it in the library."""
 
 from msgspec.structs import replace
 from sqlalchemy import select

@@ -1,10 +1,6 @@
 """All that is public of a resolution, or of another act of the library.
 
 An `UNSET` field is not stored, so editions from before it existed keep their digests.
-
-An act is a legal document in the law library, and a notation is its official number. Force is
-whether it applies. An edition is one stored, unchangeable version of something published on the
-portal.
 """
 
 from datetime import date

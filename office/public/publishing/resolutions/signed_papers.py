@@ -9,7 +9,7 @@ from typing import NamedTuple
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from office.public.publishing.papers import Correction, FiledPaper
+from office.public.publishing.papers import Correction, FiledVersion
 from office.public.publishing.resolutions.shapes import PublishedResolution
 
 
@@ -17,11 +17,11 @@ class SignedPaper(NamedTuple):
     """A resolution's signed file, its copies among the documents, and its letter of correction."""
 
     file: str
-    filed: Sequence[FiledPaper]  # the oldest first
+    filed: Sequence[FiledVersion]  # the oldest first
     correction: Correction | None
 
     @property
-    def _copy(self) -> FiledPaper | None:
+    def _copy(self) -> FiledVersion | None:
         """The copy that decides what is public: the newest with bars, or else the newest."""
         standing = [paper for paper in self.filed if not paper.is_taken_back]
         return max(standing, key=lambda paper: (bool(paper.bars), paper.id), default=None)

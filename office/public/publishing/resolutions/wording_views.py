@@ -1,7 +1,6 @@
 """A clerk enters a resolution's text, as issued or amended, its English title and guidance.
 
-A wording is the whole text as issued or after one amendment. Guidance lists other bodies' papers on
-how the resolution is applied.
+Guidance lists other bodies' papers on how the resolution is applied.
 """
 
 from collections.abc import Sequence
@@ -76,7 +75,6 @@ class WordingContext:
 
 
 def enter(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form for a resolution's text, as issued or after an amendment."""
     context = WordingContext(Register(request.db, request.today), request)
     values: dict[str, Any] = {
         "asked": context,

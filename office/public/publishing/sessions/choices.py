@@ -1,9 +1,4 @@
-"""What a clerk may choose to publish of a session, and what they chose last.
-
-A version is one revision of a document, and an edition is one published state of the session. A
-public copy is a document's file as cleaned for the portal, and bars are the passages blacked out in
-it.
-"""
+"""What a clerk may choose to publish of a session, and what they chose last."""
 
 from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
@@ -31,15 +26,11 @@ from office.sessions.documents.tables import VersionDetails, documents, renditio
 
 
 class OfferedVersion(VersionWithPublicFile, frozen=True):
-    """A document's version that can be published with its session."""
-
     size: int  # of its public file
     is_closed: bool  # it rests on closed business
 
 
 class Choice(Struct, frozen=True, kw_only=True):
-    """What a clerk has chosen to publish of a session."""
-
     documents: frozenset[int] = frozenset()  # versions: a revised document is chosen anew
     disclosed: frozenset[int] = frozenset()  # those of them that were chosen as closed business
     without: frozenset[str] = frozenset()  # items, with all that was said and decided on them
@@ -111,15 +102,15 @@ def withheld_for_reasons(connection: Connection, session: int) -> list[str]:
     return sorted(connection.scalars(query))
 
 
-def predecessors(connection: Connection, paper: VersionDetails) -> list[VersionDetails]:
+def predecessors(connection: Connection, latest: VersionDetails) -> list[VersionDetails]:
     """Return the earlier versions of a document that are published and may stay so."""
-    if bars_of(copy_of(connection, paper.rendition)) or hidden_content(paper.remarks):
+    if bars_of(copy_of(connection, latest.rendition)) or hidden_content(latest.remarks):
         return []  # they may show what is blacked out in this one
-    is_published = edition_condition(SESSIONS, str(paper.session)) & (
+    is_published = edition_condition(SESSIONS, str(latest.session)) & (
         editions.c.state == EditionState.PUBLISHED
     )
     public = renditions.c.pdf.in_(select(edition_files.c.file).join(editions).where(is_published))
-    earlier = (versions.c.document == paper.document) & (versions.c.number < paper.number)
+    earlier = (versions.c.document == latest.document) & (versions.c.number < latest.number)
     # One with a public copy goes: an earlier edition may hold it without its bars.
     uncopied = renditions.c.id.not_in(select(public_copies.c.rendition))
     wanted = select_versions(earlier & public & uncopied & (versions.c.state == State.ISSUED))

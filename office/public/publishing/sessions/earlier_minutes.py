@@ -1,7 +1,7 @@
 """Takes personal reasons and private details out of the minutes that earlier releases published.
 
-An edition is one stored version of something published on the portal. Until this job has been
-through a session, the portal shows neither its editions' minutes nor its signed minutes.
+Until this job has been through a session, the portal shows neither its editions' minutes nor its
+signed minutes.
 """
 
 from contextlib import suppress

@@ -1,8 +1,4 @@
-"""What a clerk is told beside a document's title before publishing it.
-
-A public copy is a document's file as cleaned for the portal, and bars are the passages blacked out
-in it. A remark is a finding about the file, such as hidden content.
-"""
+"""What a clerk is told beside a document's title before publishing it."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -36,21 +32,21 @@ class FileNotes(NamedTuple):
 
 
 def file_notes(
-    connection: Connection, papers: Iterable[VersionWithPublicFile]
+    connection: Connection, listed: Iterable[VersionWithPublicFile]
 ) -> dict[int, FileNotes]:
     """Return by version the warnings about its file, and whether they block its publication."""
     redacted = connection.execute(_REDACTED).all()
     bars, documents = {row.id: row.bars for row in redacted}, {row.document for row in redacted}
     result = {}
-    for paper in papers:
-        warnings = remarks.warnings(paper.remarks)
-        if remarks.SIGNED_AUTHOR in warnings and paper.file != paper.pdf:
+    for version in listed:
+        warnings = remarks.warnings(version.remarks)
+        if remarks.SIGNED_AUTHOR in warnings and version.file != version.pdf:
             warnings.remove(remarks.SIGNED_AUTHOR)
-        if paper.id in bars:
-            warnings.append(Remark("redaction.has_bars", {"count": bars[paper.id]}))
-        elif paper.document in documents:
+        if version.id in bars:
+            warnings.append(Remark("redaction.has_bars", {"count": bars[version.id]}))
+        elif version.document in documents:
             warnings.append(Remark("redaction.earlier_bars"))
-        result[paper.id] = FileNotes(
-            public_copy_path(paper.id), warnings, remarks.still_hides(paper.remarks)
+        result[version.id] = FileNotes(
+            public_copy_path(version.id), warnings, remarks.still_hides(version.remarks)
         )
     return result

@@ -1,9 +1,7 @@
 """Prepares a session for publication in a job, since verifying its journal is too slow for a page.
 
-An edition is one stored, unchangeable version of something published on the portal. An `Account` is
-the session's record as read from its journal (its log of events), here without what was closed or
-secret. A `Choice` is what the clerk has ticked. A public copy is a document's file as cleaned for
-the portal.
+An `Account` is the session's record as read from its journal (its log of events), here without what
+was closed or secret.
 """
 
 from collections.abc import Iterator
@@ -80,12 +78,14 @@ def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
 def _flagged(job: Job, session: int, choice: Choice) -> dict[int, list[int]]:
     """Return by chosen version the pages that may give a private person's data."""
     with job.office.connect() as connection:
-        papers = [paper for paper in on_offer(connection, session) if paper.id in choice.documents]
+        picked = [
+            offered for offered in on_offer(connection, session) if offered.id in choice.documents
+        ]
     found = {}
-    for done, paper in enumerate(papers):
-        job.progress(done, len(papers))
+    for done, offered in enumerate(picked):
+        job.progress(done, len(picked))
         with job.office.connect() as connection:
-            found[paper.id] = flagged_pages(connection, paper.rendition)
+            found[offered.id] = flagged_pages(connection, offered.rendition)
     return {version: pages for version, pages in found.items() if pages}
 
 
@@ -102,13 +102,13 @@ def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:
         session = replace(session, body=account.host.name, delegates=())
     days = sorted(filter(None, (session.starts, *(sitting.starts for sitting in session.sittings))))
     day = date.fromisoformat(days[0][:10]) if days else localtime(job.now).date()
-    papers = _public_papers(job, session, choice)
+    picked = _public_documents(job, session, choice)
     with job.office.connect() as connection:
-        earlier = [predecessors(connection, paper) for paper in papers]
+        earlier = [predecessors(connection, offered) for offered in picked]
         session = replace(
             session,
             notice=_notice(connection, session.id),
-            documents=tuple(map(_document, papers, earlier, strict=False)),
+            documents=tuple(map(_document, picked, earlier, strict=False)),
             speeches=tuple(_with_words(connection, session, choice)),
             delegates=tuple(with_communes(connection, session.delegates, day)),
             minutes=_minutes(connection, account, session) if choice.minutes else None,
@@ -116,10 +116,10 @@ def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:
     if choice.sound:
         session = replace(session, speeches=tuple(_with_sound(job, session)))
     replaced = [version.pdf for versions in earlier for version in versions if version.pdf]
-    return _draft(session, day, papers, replaced)
+    return _draft(session, day, picked, replaced)
 
 
-def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVersion]:
+def _public_documents(job: Job, session: Session, choice: Choice) -> list[OfferedVersion]:
     """Return the chosen documents, once each is checked and has its public copy."""
 
     def chosen() -> list[OfferedVersion]:
@@ -130,20 +130,20 @@ def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVe
         meant = (entry for entry in ticked if not entry.is_closed or entry.id in choice.disclosed)
         return [entry for entry in meant if not entry.item or entry.item in session.item_by_id]
 
-    for paper in chosen():
-        audit(job, paper.rendition)
-        make_copy(job, paper.rendition)
-    papers = chosen()
-    for paper in papers:
-        if still_hides(paper.remarks):
-            raise UserError("redaction.hides", title=paper.title)
-        if not paper.file:
+    for offered in chosen():
+        audit(job, offered.rendition)
+        make_copy(job, offered.rendition)
+    picked = chosen()
+    for offered in picked:
+        if still_hides(offered.remarks):
+            raise UserError("redaction.hides", title=offered.title)
+        if not offered.file:
             raise Retry("redaction.changed_meanwhile")
-    return papers
+    return picked
 
 
 def _draft(
-    session: Session, day: date, papers: list[OfferedVersion], replaced: list[str]
+    session: Session, day: date, picked: list[OfferedVersion], replaced: list[str]
 ) -> EditionDraft:
     """Return the edition's draft, with the items, documents and files that it rests on.
 
@@ -153,7 +153,7 @@ def _draft(
     return EditionDraft(
         title=session.name, day=day, content=session,
         items=[(session.id, item.id) for item in session.agenda],
-        renditions=[paper.rendition for paper in papers],
+        renditions=[offered.rendition for offered in picked],
         files=[*(document.file for document in session.documents), *replaced, *clips],
     )  # fmt: skip
 
@@ -192,14 +192,14 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
     )
 
 
-def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> PublishedDocument:
+def _document(offered: OfferedVersion, earlier: list[VersionDetails]) -> PublishedDocument:
     """Return a document's public form. `earlier` are the public versions that it replaces."""
-    assert paper.file is not None  # `_public_papers` has checked it
+    assert offered.file is not None  # `_public_documents` has checked it
     return PublishedDocument(
-        session=paper.session, id=paper.id, item=paper.item, kind=paper.kind,
-        number=paper.document_number, day=paper.day, title=paper.title, body=paper.body,
-        pages=paper.pages, size=paper.size, file=paper.file,
-        replaces=tuple(version.id for version in earlier), disclosed=paper.is_closed or UNSET,
+        session=offered.session, id=offered.id, item=offered.item, kind=offered.kind,
+        number=offered.document_number, day=offered.day, title=offered.title, body=offered.body,
+        pages=offered.pages, size=offered.size, file=offered.file,
+        replaces=tuple(version.id for version in earlier), disclosed=offered.is_closed or UNSET,
     )  # fmt: skip
 
 

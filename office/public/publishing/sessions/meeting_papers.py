@@ -1,8 +1,4 @@
-"""Files a body's issued paper among its meeting's documents, where it can be published.
-
-A body is a committee or the like, and an issued paper is one that is signed and numbered in the
-outgoing register.
-"""
+"""Files a body's issued paper among its meeting's documents, where it can be published."""
 
 from msgspec import Struct
 from sqlalchemy import Connection, select
@@ -28,8 +24,6 @@ from office.sessions.session.access import get_session
 
 
 class MeetingPaper(OutgoingPaper, frozen=True):
-    """An issued paper of a body's meeting."""
-
     body: str
     copy: str | None  # the state of its document, if it has been filed as one
 
@@ -54,7 +48,6 @@ def issued_papers(connection: Connection, session: int) -> list[MeetingPaper]:
 
 
 def file_paper(request: PageRequest) -> Response:
-    """File the issued paper that the form names among the meeting's documents."""
     context = get_session(request)
     host_of(context.meeting)
     wanted = parse_id(request.form.get("paper", ""))

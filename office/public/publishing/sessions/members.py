@@ -1,8 +1,4 @@
-"""Brings the published delegates up to date with the roster.
-
-The roster is the council's dated register of delegates. A roll is the list of delegates that was
-published with one session.
-"""
+"""Brings the published delegates up to date with the roster."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date

@@ -1,7 +1,6 @@
 """Lists the documents that hide content.
 
-Hidden content is what a file holds but its pages do not show. The overview is the office's
-publishing page.
+Hidden content is what a file holds but its pages do not show.
 """
 
 from collections.abc import Iterator
@@ -57,7 +56,6 @@ def affected(request: PageRequest) -> list[AffectedFile]:
 
 
 def load(request: PageRequest) -> dict[str, object]:
-    """Return the values of the overview's panel on these documents."""
     affected_files = affected(request)
     notes = file_notes(request.db, [affected_file.version for affected_file in affected_files])
     left = request.db.scalar(select(func.count()).select_from(UNCHECKED.subquery()))

@@ -1,8 +1,7 @@
 """Corrects the delegates' keys in published sessions after a mix-up of two people.
 
 The roster, the council's register of delegates, may have taken two people for one. A parting
-separates them from a certain day on, and rejoining undoes it. A key identifies a delegate on the
-portal, and a roll is a session's list of delegates.
+separates them from a certain day on, and rejoining undoes it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -58,8 +57,6 @@ def with_key_changes(session: Session, day: date, changes: Iterable[KeyChange]) 
 
 
 def _rekeyed(session: Session, old: str, new: str) -> Session:
-    """Return a session with one delegate's key replaced in its roll, votes and speeches."""
-
     def key(value: str) -> str:
         return new if value == old else value
 

@@ -1,9 +1,4 @@
-"""What the portal may read of sessions and delegates.
-
-An edition is one stored, unchangeable version of something published on the portal. A roll is the
-list of delegates published with one session, and the roster is the council's present register of
-them. A result is overturned if it was annulled or replaced by a later vote.
-"""
+"""What the portal may read of sessions and delegates."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -22,9 +17,9 @@ from office.public.publishing.sessions.members import by_roster, delegate_key, p
 from office.public.publishing.sessions.removals import within
 from office.public.publishing.sessions.results import (
     round_of,
+    word_items,
     word_kind,
     word_result,
-    word_subjects,
 )
 from office.public.publishing.sessions.shapes import (
     CHOICES,
@@ -81,9 +76,9 @@ __all__ = [
     "terms_of",
     "versions",
     "was_annulled",
+    "word_items",
     "word_kind",
     "word_result",
-    "word_subjects",
 ]  # fmt: skip
 
 _KIND = PublicKind(SESSIONS, Session, check, within)

@@ -1,8 +1,6 @@
 """Publishes with a session the resolutions whose signed papers were ticked.
 
-The clerk ticks them among the session's documents. An edition is one stored, unchangeable version
-of something published on the portal. It "waits for its hour" if it is set to appear at a later
-time.
+The clerk ticks them among the session's documents.
 """
 
 from collections.abc import Iterable
@@ -75,7 +73,6 @@ def count_unpublished(
 
 
 def _keys(connection: Connection, session: int) -> list[str]:
-    """Return the public keys of a session's issued resolutions."""
     rows = connection.execute(_ISSUED.where(resolutions.c.session == session))
     return [key_of(row.notation, row.day) for row in rows]
 

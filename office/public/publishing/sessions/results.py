@@ -1,8 +1,6 @@
 """Puts a vote's result into words for the portal, its feeds and open data, and for news drafts.
 
-A `Vote` is a published result, and `Declared` a live one from the sitting's bulletin. A ballot on
-persons is an election or a confidence vote, with a line for each person. A result is overturned if
-it was annulled or replaced. A vote's subjects are the drafts or the item that it was on.
+A `Vote` is a published result, and `Declared` a live one from the sitting's bulletin.
 """
 
 import re
@@ -30,7 +28,7 @@ class ResultText(NamedTuple):
     passed: bool | None  # None for a ballot on persons, and for a result that does not stand
     support: str  # "61/85 in favour"
     people: tuple[str, ...]  # those elected; if nobody was, or in a rating, everybody
-    subjects: tuple[str, ...]  # the drafts or the item, unless the title names them
+    about: tuple[str, ...]  # the drafts or the item, unless the title names them
     notes: tuple[str, ...]
 
     @property
@@ -44,7 +42,7 @@ class ResultText(NamedTuple):
         """All but the title, as sentences."""
         figures = self.support or "; ".join(self.people)
         outcome = f"{self.headline} ({figures})" if figures else self.headline
-        return " ".join(f"{part.rstrip('.')}." for part in (outcome, *self.subjects, *self.notes))
+        return " ".join(f"{part.rstrip('.')}." for part in (outcome, *self.about, *self.notes))
 
     @property
     def sentence(self) -> str:
@@ -58,19 +56,19 @@ def word_result(
     t, description = partial(text, language), vote.description
     outcome, in_favour, lines = _figures(vote)
     kind = word_kind(language, description)
-    subjects = word_subjects(language, session, vote.title, description, _item(vote))
+    about = word_items(language, session, vote.title, description, _item(vote))
     if overturned or outcome in ("annulled", "replaced"):
         verdict = t(f"bulletin.outcome_{'overturned' if overturned else outcome}")
-        return ResultText(vote.title, kind, verdict, None, "", (), subjects, ())
+        return ResultText(vote.title, kind, verdict, None, "", (), about, ())
     notes: tuple[str, ...] = (t("words.partly_replaced"),) if vote.partly_replaced else ()
     if outcome == "counted":
         verdict, people = _ballot(language, lines, vote.base, description)
-        return ResultText(vote.title, kind, verdict, None, "", people, subjects, notes)
+        return ResultText(vote.title, kind, verdict, None, "", people, about, notes)
     if description and description.kind in ON_A_PART:
         notes += (t("bulletin.only_a_part"),)
     passed, count = outcome == "passed", t("bulletin.in_favour", got=in_favour, base=vote.base)
     verdict = _verdict(language, description, passed=passed)
-    return ResultText(vote.title, kind, verdict, passed, count, (), subjects, notes)
+    return ResultText(vote.title, kind, verdict, passed, count, (), about, notes)
 
 
 def word_kind(language: str, description: Description | None) -> str:
@@ -87,7 +85,7 @@ def round_of(description: Description | None) -> int:
     return numbers.pop() if len(numbers) == 1 else 0
 
 
-def word_subjects(
+def word_items(
     language: str, session: Session, title: str, description: Description | None, item: str = ""
 ) -> tuple[str, ...]:
     """Name the drafts or the item of a vote, where its title does not."""
@@ -116,7 +114,6 @@ def _item(vote: Vote | Declared) -> str:
 
 
 def _figures(vote: Vote | Declared) -> tuple[str, int, tuple[Rated, ...]]:
-    """Return the outcome, the votes in favour and a ballot's lines, as the bulletin has them."""
     if isinstance(vote, Declared):
         return vote.outcome, vote.tally.in_favour if vote.tally else 0, vote.lines
     if vote.passed is not None:

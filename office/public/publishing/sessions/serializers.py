@@ -4,9 +4,8 @@ The record is read without its closed parts, but still holds what only minutes m
 questions, the staff, the groups' discussions and annulled votes. What is not named here is not
 published.
 
-An `Account` is that record with its indexes, and a happening is one event in it. `frozen` has a
-vote's numbers of delegates as they were fixed for it. A `sheet` is the ballot of an election or
-confidence vote. A key identifies a delegate on the portal.
+`frozen` has a vote's numbers of delegates as they were fixed for it. A `sheet` is the ballot of an
+election or confidence vote.
 """
 
 from collections import Counter
@@ -59,7 +58,6 @@ class SessionSerializer:
         }
 
     def session(self) -> public.Session:
-        """Return all that the journal gives; the office's own papers are added to it."""
         session = self.export.session
         questions = tuple(
             self._question(q) for q in self.export.questions if self._speech_ids(*q.asked)

@@ -2,9 +2,6 @@
 
 A moment is a `datetime` in the hall's zone. A planned time is an ISO text as the office wrote it,
 with or without an hour, or empty. A percentage is in hundredths. `delegate` is a delegate's key.
-
-An edition is one stored, unchangeable version of something published on the portal. A digest is a
-hash; that of a file names it in the file store.
 """
 
 from datetime import date, datetime
@@ -22,8 +19,6 @@ CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal o
 
 
 class ConveningNotice(Struct, frozen=True, kw_only=True):
-    """The convening notice as it went out."""
-
     number: str
     day: date
     signer_post: str
@@ -264,8 +259,6 @@ class Minutes(Struct, frozen=True):
 
 
 class Session(Struct, frozen=True, kw_only=True, dict=True):
-    """A session as its edition stores it."""
-
     id: int
     name: str
     council: str

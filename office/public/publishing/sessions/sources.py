@@ -11,7 +11,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.papers.outgoing.tables import outgoing
 from office.public.publishing import papers
 from office.public.publishing.editions import Edition
-from office.public.publishing.papers import Correction, FiledPaper
+from office.public.publishing.papers import Correction, FiledVersion
 from office.public.publishing.reading import Reading
 from office.public.publishing.sessions.corrected_speeches import CorrectedSpeeches
 from office.public.publishing.sessions.journal_notes import (
@@ -86,7 +86,7 @@ class _Dossiers:
         rows = connection.execute(taken_back.where(own, papers.IS_TAKEN_BACK)).all()
         self._gone = {id for id, _ in rows}
         self._wrong_scans = {id for id, is_wrong_scan in rows if is_wrong_scan}
-        copied = papers.filed_papers(connection, own, papers.HAS_COPY)
+        copied = papers.filed_versions(connection, own, papers.HAS_COPY)
         self._copies = {paper.id: paper for paper in copied}
         self._gone |= _uncovering(connection, copied)
         self._corrections = _corrections(connection)
@@ -117,7 +117,7 @@ class _Dossiers:
         return replace(document, file=file, size=copy.size) if file else None
 
 
-def _uncovering(connection: Connection, copied: Sequence[FiledPaper]) -> set[int]:
+def _uncovering(connection: Connection, copied: Sequence[FiledVersion]) -> set[int]:
     """Return the versions without bars that may show what a later one blacks out."""
     barred = [paper for paper in copied if paper.bars]
     if not (last := {paper.document: paper.number for paper in barred}):

@@ -1,8 +1,6 @@
 """What a new version of a session takes off the portal with it, and keeps off.
 
-An edition is one stored, unchangeable version of something published on the portal. Its head is its
-row without the content. An earlier version is abridged if it is shown without something that the
-newest has dropped.
+An earlier version is abridged if it is shown without something that the newest has dropped.
 """
 
 from collections.abc import Collection

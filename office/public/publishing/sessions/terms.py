@@ -23,7 +23,6 @@ class TermRecord:
         self.votes = Counter(key for vote in votes for key in vote.names or ())
 
     def lists(self, delegate: str) -> bool:
-        """Say whether somebody is on the roll of one of the sessions."""
         return delegate in self.sittings
 
 

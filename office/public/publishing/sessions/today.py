@@ -1,7 +1,4 @@
-"""Tells the clerk when a published session needs a new version.
-
-An edition is one stored, unchangeable version of something published on the portal.
-"""
+"""Tells the clerk when a published session needs a new version."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -50,7 +47,6 @@ def behind(connection: Connection, now: int) -> list[int]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each session to publish again, and one for files that hide content."""
     results = [("publishing.todo_erased", int(key)) for key in request.db.scalars(_ERASED)]
     results += [("publishing.todo_corrected", id) for id in behind(request.db, request.now)]
     t = partial(text, request.user.language)

@@ -1,8 +1,6 @@
 """A clerk chooses what of a session is public, reads it through, and publishes exactly that.
 
-An edition is one stored, unchangeable version of something published on the portal. It is first
-prepared, so that only the clerk sees it. An offer is a session's line on the office's publishing
-page.
+It is first prepared, so that only the clerk sees it.
 """
 
 from collections.abc import Iterator
@@ -63,7 +61,6 @@ from office.text.privacy.detection import require_confirmation
 
 
 def choose(request: PageRequest) -> Response:
-    """Show the form on which the clerk ticks what of a session is to be public."""
     context = get_session(request)
     papers: dict[str, list[OfferedVersion]] = {}
     for version in on_offer(request.db, context.number):
@@ -257,7 +254,6 @@ def _prepared(connection: Connection, context: SessionContext) -> list[EditionHe
 
 
 def _page_values(request: PageRequest, context: SessionContext) -> dict[str, Any]:
-    """Return the values that the pages for choosing and previewing share."""
     public = session(request.db, context.number, request.now)
     annulled = [context.meeting.votes[id].title for id in public.annulled] if public else []
     offer = _offer(
@@ -281,7 +277,6 @@ def _offer(number: int, name: str, *, is_behind: bool) -> Offer:
 
 
 def _offers(request: PageRequest) -> Iterator[Offer]:
-    """Yield the sessions that the user may publish, the latest first."""
     outlines = known_outlines(request.site, request.user)
     late = behind(request.db, request.now)
     prepared = set(request.db.scalars(select(choices.c.session)))

@@ -1,8 +1,4 @@
-"""Lists the weeks of the work schedule that have entries marked public, for the publishing page.
-
-An offer is something that the office could publish now, and its draft is the content that would be
-stored as a new public version (an edition).
-"""
+"""Lists the weeks of the work schedule that have entries marked public, for the publishing page."""
 
 from collections import defaultdict
 from datetime import date
@@ -15,7 +11,7 @@ from office.planning.calendars.rules import by_day, hours_on, week_of, week_titl
 from office.planning.calendars.store import shared_entries
 from office.public.publishing.editions import EditionDraft
 from office.public.publishing.kinds import Kind, make_offers
-from office.public.publishing.weeks.public import WEEKS, Line, Week
+from office.public.publishing.weeks.public import WEEKS, ScheduleEntry, Week
 
 EARLIEST = date(YEARS.start, 1, 1)
 LATEST = date(YEARS.stop, 1, 1)
@@ -23,15 +19,15 @@ LATEST = date(YEARS.stop, 1, 1)
 
 def planned_weeks(site: Site, since: date = EARLIEST) -> list[Week]:
     """Return the weeks from a Monday on as they stand now, the latest first."""
-    lines = defaultdict(list)
+    entries = defaultdict(list)
     for entry in shared_entries(site, since, LATEST, Audience.PORTAL):
         starts = date.fromisoformat(entry.starts[:10])
         ends = date.fromisoformat(max(entry.starts, entry.ends)[:10])
         for day in by_day((), max(since, starts), ends):
-            lines[week_of(day)].append(_line(entry, day))
+            entries[week_of(day)].append(_on_day(entry, day))
     return [
-        Week(first=first, last=last, lines=tuple(sorted(found, key=lambda line: line.day)))
-        for (first, last), found in sorted(lines.items(), reverse=True)
+        Week(first=first, last=last, lines=tuple(sorted(found, key=lambda shown: shown.day)))
+        for (first, last), found in sorted(entries.items(), reverse=True)
     ]
 
 
@@ -40,9 +36,8 @@ def draft_of(week: Week) -> EditionDraft:
     return EditionDraft(title=title, day=week.first, content=week)
 
 
-def _line(entry: CalendarEntry, day: date) -> Line:
-    """Return a calendar entry as it appears on one of its days."""
-    return Line(
+def _on_day(entry: CalendarEntry, day: date) -> ScheduleEntry:
+    return ScheduleEntry(
         choice=entry.choice,
         day=day,
         hours=hours_on(entry, day),

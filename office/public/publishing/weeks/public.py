@@ -1,7 +1,4 @@
-"""What the portal may read of the weekly work schedule.
-
-An edition is one stored, unchangeable version of something published on the portal.
-"""
+"""What the portal may read of the weekly work schedule."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -20,7 +17,7 @@ from office.public.publishing.weeks.plans import Plan, plans
 WEEKS = "weeks"
 
 
-class Line(Struct, frozen=True, kw_only=True):
+class ScheduleEntry(Struct, frozen=True, kw_only=True):
     """One entry of a week's schedule. Editions store it: a new field needs a default."""
 
     choice: int  # the row that made it public
@@ -37,7 +34,7 @@ class Line(Struct, frozen=True, kw_only=True):
 class Week(Struct, frozen=True, kw_only=True):
     first: date
     last: date
-    lines: tuple[Line, ...]
+    lines: tuple[ScheduleEntry, ...]
 
     @property
     def key(self) -> str:
@@ -49,31 +46,30 @@ class Week(Struct, frozen=True, kw_only=True):
 
 
 def _check(reading: Reading, stored: Sequence[Edition[Week]]) -> Iterator[Week]:
-    """Yield each week without the lines that were taken back, and with the moved ones marked."""
+    """Yield each week without the entries that were taken back, and with the moved ones marked."""
     planned = plans(reading.connection)
     for week in (edition.content for edition in stored):
-        shared = (line for line in week.lines if line.choice in planned)
-        lines = (_as_planned(line, planned[line.choice]) for line in shared)
-        yield replace(week, lines=tuple(filter(None, lines)))
+        shared = (entry for entry in week.lines if entry.choice in planned)
+        entries = (_as_planned(entry, planned[entry.choice]) for entry in shared)
+        yield replace(week, lines=tuple(filter(None, entries)))
 
 
-def _as_planned(line: Line, plan: Plan | None) -> Line | None:
-    """Return a line, marked if it has moved. Return None if its words were changed."""
+def _as_planned(entry: ScheduleEntry, plan: Plan | None) -> ScheduleEntry | None:
+    """Return an entry, marked if it has moved. Return None if its words were changed."""
     if plan is None:
-        return line
-    words = (plan.title, line.title), (plan.attendees, line.attendees)
+        return entry
+    words = (plan.title, entry.title), (plan.attendees, entry.attendees)
     if any(now and now != fingerprint_of(then) for now, then in words):
         return None
-    entry = CalendarEntry(key="", title="", starts=plan.starts, ends=plan.ends)
-    is_that_day = plan.starts[:10] <= str(line.day) <= max(plan.starts, plan.ends)[:10]
-    is_on_time = is_that_day and hours_on(entry, line.day) == line.hours
-    stands = is_on_time and plan.place == fingerprint_of(line.place)
-    return line if stands else replace(line, moved=True)
+    current = CalendarEntry(key="", title="", starts=plan.starts, ends=plan.ends)
+    is_that_day = plan.starts[:10] <= str(entry.day) <= max(plan.starts, plan.ends)[:10]
+    is_on_time = is_that_day and hours_on(current, entry.day) == entry.hours
+    stands = is_on_time and plan.place == fingerprint_of(entry.place)
+    return entry if stands else replace(entry, moved=True)
 
 
 _KIND = PublicKind(WEEKS, Week, _check)
 
 
 def weeks(connection: Connection, now: int) -> list[Week]:
-    """Return the published weeks, the latest first."""
     return _KIND.every(connection, now)

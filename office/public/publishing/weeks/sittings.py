@@ -86,7 +86,6 @@ def _catch_up(job: Job) -> None:
 
 
 def _outline(job: Job, session: int) -> Outline | None:
-    """Return a session's outline, or None if its journal is damaged."""
     with read_live(job.settings) as journals:
         meeting = sketch_in(read_outline_rows(journals, session))
     return outline_of(meeting) if meeting else None

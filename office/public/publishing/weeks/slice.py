@@ -18,7 +18,6 @@ TITLES = {"calendars.outdated": ("changed", "orphaned"), "calendars.unpublished"
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield to-dos for this and later weeks that are unpublished or have changed since."""
     if not request.user.may(RECORD_KEEPERS):
         return
     monday = week_of(request.today)[0]

@@ -27,11 +27,11 @@ def test_the_bodies_name_serving_delegates_and_no_staff(office_db):
             held = {"person": person, "name": person, "last_day": last_day}
             tx.insert(mandates, term=term, sex="", reason="", **held, **SINCE)
         page = ready_page(tx.connection, "bodies", START)
-    assert markup.lines(page["body"])[1:-1] == ["Ban <A>", "Hà, Trưởng ban"]
+    assert markup.lines(page.body)[1:-1] == ["Ban <A>", "Hà, Trưởng ban"]
 
 
 def test_the_page_on_complaints_asks_for_a_signature_and_leads_to_the_form(office_db):
     with office_db.connect() as connection:
-        body = ready_page(connection, "complaints", START)["body"]
+        body = ready_page(connection, "complaints", START).body
     assert "chữ ký hoặc điểm chỉ" in body
     assert '<a href="/contact/complaint">' in body

@@ -1,4 +1,4 @@
-"""What the leak test plants and allows for `office.public.delegate_messages` and its public pages."""
+"""What the leak test plants and allows for `delegate_messages` and its public pages."""
 
 from office.public.delegate_messages import operations, queries
 from office.public.delegate_messages.rules import TRACK

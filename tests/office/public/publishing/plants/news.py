@@ -4,7 +4,7 @@ from office.kit.changes import change
 from office.public.news import markup, operations
 from office.public.news.photos import resize, save_photo
 from office.public.news.queries import get_draft
-from office.public.news.tables import State
+from office.public.news.tables import ArticleText, State
 from tests.hub.auth.hall import THE_HUB
 from tests.office.public.news.editing import WORD, camera_photo
 from tests.office.public.publishing.council import soon
@@ -21,8 +21,8 @@ def plant(council):
     with change(papers.office, THE_HUB, now) as tx:
 
         def add(kind, title, shows_at=None):
-            values = {"title": title, "body": body, "category": "other" if kind == "news" else ""}
-            id = operations.create(tx.connection, kind, now, state=State.REVIEW, **values)
+            text = ArticleText(title=title, body=body, category="other" if kind == "news" else "")
+            id = operations.create(tx.connection, kind, now, text, state=State.REVIEW)
             if shows_at is not None:
                 operations.approve(tx, get_draft(tx.connection, id), shows_at)
             paths.extend([f"/{kind}/{id}", f"/{kind}/{id}/photos/{file}.jpg"])
@@ -32,5 +32,7 @@ def plant(council):
             add(kind, "Báo cáo zzchoduyet")
             add(kind, "Báo cáo zzhengio", soon(3))
             operations.take_down(tx, add(kind, "Báo cáo zzdago", now), only_waiting=False)
-            operations.edit(tx, add(kind, "Báo cáo cử tri", now), {"title": "Báo cáo zzbansua"})
+            draft = add(kind, "Báo cáo cử tri", now)
+            edited = ArticleText(title="Báo cáo zzbansua", body=body, category=draft.category)
+            operations.edit(tx, draft, edited)
     return paths

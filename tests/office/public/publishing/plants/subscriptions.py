@@ -36,8 +36,8 @@ def plant(council):
     number_new_events(office, now)
     key = store.key_of(settings)
     with write(office) as connection:
-        for address, subjects in readers.items():
-            request = store.Request(form_key="", address=address, subjects=subjects, language="vi")
+        for address, topics in readers.items():
+            request = store.Request(form_key="", address=address, topics=topics, language="vi")
             store.add_request(connection, settings, request, now)
         connection.execute(subscriptions.update().values(since=0))
         everything = {"first_event": 1, "last_event": last_event(connection)}
