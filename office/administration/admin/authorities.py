@@ -18,8 +18,6 @@ from office.papers.signing.pdf.certificates import certificates_in, file_name, i
 
 
 class Authority(Struct, frozen=True, kw_only=True):
-    """A certificate authority, as the page of trusted authorities shows it."""
-
     name: str
     issuer: str  # empty for a root
     until: date
@@ -54,7 +52,6 @@ def parse(files: Iterable[tuple[str, bytes]]) -> list[Authority]:
 
 
 def add(folder: Path, authority: Authority) -> None:
-    """Trust an authority by writing its certificate into the folder."""
     write_private(folder / authority.file_name, authority.pem.encode())
 
 
@@ -79,7 +76,6 @@ def _is_authority(certificate: x509.Certificate) -> bool:
 
 
 def _describe_all(certificates: Iterable[x509.Certificate]) -> list[Authority]:
-    """Describe each distinct certificate, the roots first."""
     unique = set(map(_describe, certificates))
     return sorted(unique, key=lambda entry: (bool(entry.issuer), entry.file_name))
 

@@ -28,7 +28,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Add or remove authorities, after a page that shows their fingerprints."""
     try:
         if request.site.auth.settings.signing_roots_at:
             raise UserError("admin.authorities_fixed")
@@ -43,7 +42,6 @@ def change(request: PageRequest) -> Response:
 
 
 def _add(request: PageRequest) -> Response:
-    """Show the uploaded authorities for confirmation, or trust them once confirmed."""
     from office.administration.admin import authorities
 
     folder = request.site.auth.settings.signing_roots_dir
@@ -68,7 +66,6 @@ def _add(request: PageRequest) -> Response:
 
 
 def _remove(request: PageRequest) -> Response:
-    """Ask whether to remove an authority, or remove it once confirmed."""
     from office.administration.admin import authorities
 
     folder = request.site.auth.settings.signing_roots_dir

@@ -33,7 +33,6 @@ def in_utf8(content: bytes) -> bytes:
 
 
 def _from_der(content: bytes) -> list[bytes]:
-    """Return the certificates in one DER certificate or PKCS #7 bundle, or none."""
     with suppress(*_MALFORMED):
         return [_checked(content)]
     with suppress(*_MALFORMED):

@@ -26,7 +26,6 @@ MAX_HOST_LENGTH = 253
 
 
 def show(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the server's own certificate and authority, and the uploaded certificate if any."""
     from hub.auth import certificates
     from hub.auth.installed_certificate import FILE, load_installed
     from hub.auth.name_constraints import beyond_local, subtrees_of
@@ -60,7 +59,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Renew the server's own certificate, install an uploaded one, or remove that."""
     refuse_on_province_server(request, "admin.province_certificate")
     actions = {"renew": _renew, "install": _install, "remove": _remove}
     action = or_404(actions.get(request.form.get("action", "")))
@@ -77,7 +75,6 @@ def change(request: PageRequest) -> Response:
 
 
 def _renew(request: PageRequest) -> None:
-    """Issue the server's own certificate anew, and log its fingerprint."""
     from hub.auth import certificates
 
     settings = request.site.auth.settings
@@ -92,7 +89,6 @@ def _renew(request: PageRequest) -> None:
 
 
 def _install(request: PageRequest) -> None:
-    """Check the uploaded certificate and key, and put them into use."""
     from hub.auth.installed_certificate import FILE, load_installed
     from office.administration.admin.server_certificate import Addresses, build_file, summarize
 
@@ -130,7 +126,6 @@ def _refuse_during_sitting(request: PageRequest) -> None:
 
 
 def _remove(request: PageRequest) -> None:
-    """Delete the uploaded certificate, so that the server uses its own again."""
     from hub.auth.installed_certificate import FILE
 
     file = request.site.auth.settings.keys_dir / FILE

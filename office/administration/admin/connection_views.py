@@ -1,7 +1,4 @@
-"""The page on which one connection is set up and tested.
-
-A connection is the link to an outside service, such as the mail server.
-"""
+"""The page on which one connection is set up and tested."""
 
 from functools import partial
 
@@ -23,7 +20,6 @@ from office.kit.rendering import render
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save a connection's settings, and test it if that was asked for."""
     service = get_service_or_404(request.path["group"])
     form = SettingsForm(request, service.name)
     try:
@@ -44,7 +40,6 @@ def render_connection(
     template: str = "admin/connection.html",
     **context: object,
 ) -> Response:
-    """Render a connection's page with its form and the result of its last use."""
     service = get_service_or_404(form.group)
     return render(
         request,

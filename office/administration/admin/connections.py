@@ -1,8 +1,4 @@
-"""The connections that slices declare, and what is known of each.
-
-A connection is the link to an outside service, such as the mail server. A slice is a module of the
-office. An open demonstration is one that visitors on other machines can administer.
-"""
+"""The connections that slices declare, and what is known of each."""
 
 from collections import defaultdict
 from collections.abc import Callable
@@ -28,8 +24,6 @@ from office.kit.registry import implementations_of
 
 
 class ConnectionStatus(Record, frozen=True):
-    """A connection's last success and last error, from `connection_status`."""
-
     name: str
     success_at: int | None
     error_at: int | None
@@ -46,7 +40,6 @@ class ConnectionSummary(Struct, frozen=True):
 
 
 def declared_connections() -> dict[str, ServiceConnection]:
-    """Return the connections of the modules that are on, by name."""
     return {
         service.name: service
         for listed in implementations_of(SERVICE_CONNECTIONS)
@@ -57,7 +50,6 @@ def declared_connections() -> dict[str, ServiceConnection]:
 def summarize(
     request: PageRequest, service: ServiceConnection, settings: Settings
 ) -> ConnectionSummary:
-    """Return whether a connection is set up and working, with its last error."""
     if not service.is_set_up(settings):
         return ConnectionSummary(service, "off")
     query = select(connection_status).filter_by(name=service.name)

@@ -24,7 +24,6 @@ def show(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Save the mail settings, and send a test message if that was asked for."""
     form = SettingsForm(request, "mail")
     recipient = request.form.get("recipient", "").strip()
     address = normalize_email(recipient) if len(recipient) <= MAX_ADDRESS_LENGTH else ""

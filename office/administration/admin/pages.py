@@ -93,7 +93,6 @@ def refuse_on_province_server(request: PageRequest, reason: str) -> None:
 
 
 def is_sitting(request: PageRequest) -> bool:
-    """Return whether any sitting is open or in a break."""
     meetings = request.site.sessions.meetings().values()
     stages = {sitting.stage for meeting in meetings for sitting in meeting.sittings.values()}
     return bool(stages & {Stage.OPEN, Stage.SUSPENDED})

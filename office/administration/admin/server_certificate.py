@@ -36,8 +36,6 @@ class Summary(Struct, frozen=True, kw_only=True):
 
 
 class Addresses(Struct, frozen=True, kw_only=True):
-    """The hosts that a certificate may be for."""
-
     current: list[str]
     typed: str
     fixed: bool  # `origins` is set, so a certificate adds no name
@@ -79,7 +77,6 @@ def build_file(files: list[tuple[str, bytes]], password: str, addresses: Address
 def _read(
     files: Iterable[tuple[str, bytes]], password: bytes | None
 ) -> tuple[PrivateKeyTypes, list[x509.Certificate]]:
-    """Return the first private key and all certificates in the uploaded files."""
     key = None
     certificates = []
     for name, content in files:
@@ -136,7 +133,6 @@ def _is_strong(key: PrivateKeyTypes) -> bool:
 
 
 def _names(certificate: x509.Certificate) -> list[str]:
-    """Return the host names and IP addresses that a certificate is for."""
     try:
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
@@ -177,7 +173,6 @@ def _chain(leaf: x509.Certificate, others: Sequence[x509.Certificate]) -> list[x
 
 
 def _issued(issuer: x509.Certificate, certificate: x509.Certificate) -> bool:
-    """Return whether `issuer` has signed the certificate."""
     try:
         certificate.verify_directly_issued_by(issuer)
     except ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm:

@@ -47,8 +47,6 @@ REQUIRES = {
 
 
 class SettingField(Struct, frozen=True, kw_only=True):
-    """One field of the form, as its template shows it."""
-
     name: str
     value: str  # always empty for a secret
     choices: dict[str, str]  # each value's catalogue key
@@ -79,7 +77,6 @@ class SettingsForm:
         return [self._field(name) for name in GROUPS[self.group]]
 
     def initial(self, name: str) -> str:
-        """Return the text with which a field was first shown."""
         return self._request.form.get(f"was:{name}", _format(getattr(self.settings, name)))
 
     def is_fixed_otherwise(self, name: str, values: tuple[str, ...]) -> bool:
@@ -114,12 +111,10 @@ class SettingsForm:
         return True
 
     def _load(self) -> None:
-        """Read the stored settings again."""
         self._rows = store.read_rows(self._request.db)
         self.settings = store.with_stored(self._request.site.auth.settings, self._rows)
 
     def _changes(self) -> dict[str, Any]:
-        """Return the parsed values that were changed, and add an error for each invalid one."""
         changes = {}
         for name in GROUPS[self.group]:
             raw_value = self._edited_text(name)
@@ -135,7 +130,6 @@ class SettingsForm:
         return changes
 
     def _edited_text(self, name: str) -> str | None:
-        """Return what was typed into a field, or None if it is fixed or was not edited."""
         form = self._request.form
         raw_value = form.get(name)
         if name in self._fixed:
@@ -172,7 +166,6 @@ class SettingsForm:
                 self._add_error(name, "admin.exchange_plain_http")
 
     def _add_invalid(self, name: str) -> None:
-        """Add the error that says what kind of value a setting takes."""
         if name in NETWORK_LISTS:
             self._add_error(name, "admin.bad_networks")
             return
@@ -196,7 +189,6 @@ class SettingsForm:
             )
 
     def _field(self, name: str) -> SettingField:
-        """Return what the template shows of one setting."""
         value = getattr(self.settings, name)
         is_fixed = name in self._fixed
         is_secret = name in SECRETS
@@ -240,7 +232,6 @@ def _without_credentials(name: str, value: object) -> str:
 
 
 def _for_log(name: str, value: object) -> str:
-    """Return a setting's value as the audit log shows it, without secrets."""
     if name in SECRETS:
         return "–" if value == DEFAULTS[name] else "••••"
     if choices(name):

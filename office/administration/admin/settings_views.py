@@ -1,7 +1,4 @@
-"""The list of settings and connections, and the form of one group of settings.
-
-A connection is the link to an outside service, such as the mail server.
-"""
+"""The list of settings and connections, and the form of one group of settings."""
 
 from starlette.responses import Response
 
@@ -43,7 +40,6 @@ def index(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save a group of settings, or hand over to the connection of that name."""
     if request.path["group"] not in LISTED:
         return connection_views.edit(request)
     form = SettingsForm(request, request.path["group"])

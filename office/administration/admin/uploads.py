@@ -8,7 +8,6 @@ MAX_NAME_LENGTH = 100
 
 
 def uploaded_files(request: PageRequest) -> list[tuple[str, bytes]]:
-    """Return the name and content of at least one file."""
     files = [(file.name[:MAX_NAME_LENGTH], file.content) for file in request.uploads if file.name]
     if not files:
         raise UserError("admin.choose_file")

@@ -1,8 +1,4 @@
-"""Connects the council's Official Account at Zalo. The HTTP client is imported on first use.
-
-Zalo is a Vietnamese messaging service. An Official Account is an organisation's account there, from
-which messages are sent with an approved template.
-"""
+"""Connects the council's Official Account at Zalo. The HTTP client is imported on first use."""
 
 import secrets
 
@@ -57,7 +53,6 @@ def callback(request: PageRequest) -> Response:
 
 
 def disconnect(request: PageRequest) -> Response:
-    """Forget the Official Account's tokens and the connection's status."""
     with write(request.site.office) as connection:
         connection.execute(account.delete())
         connection.execute(connection_status.delete().filter_by(name="zalo"))
@@ -66,7 +61,6 @@ def disconnect(request: PageRequest) -> Response:
 
 
 def resend(request: PageRequest) -> Response:
-    """Queue again the messages whose delivery Zalo has not confirmed."""
     with write(request.site.office) as connection:
         now = queue_time(connection)
         unconfirmed = messages.update().filter_by(state=State.UNCONFIRMED)
@@ -104,7 +98,6 @@ def _test(office: Engine, settings: Settings) -> None:
 
 
 def _load(request: PageRequest, settings: Settings) -> dict[str, object]:
-    """Load what the Zalo page shows: the link that grants access, and the counts."""
     from office.kit.zalo import client, tokens
 
     callback_url = settings.public_origins[0] + CALLBACK

@@ -1,7 +1,4 @@
-"""The form of a member of the delegation.
-
-The delegation is the province's members of the National Assembly, whom the same Office serves.
-"""
+"""The form of a member of the delegation."""
 
 from hub.catalogue import text
 from office.council.units.forms import DatedForm, OfferedField
@@ -23,7 +20,6 @@ class MemberForm(DatedForm):
     last_day = DateField("units.last_day", width=2)
 
     def accepted(self) -> bool:
-        """Validate the form, and require either an existing account or a new name, but not both."""
         accepted = super().accepted()
         if "name" in self.fields and bool(self.name.data) == bool(self.person.data):
             self.name.errors = [text(self.language, "delegation.person_or_name")]

@@ -1,9 +1,6 @@
 """Choose the workspace of a request, and open the shared pages to the delegation's members.
 
-The delegation is the province's members of the National Assembly, whom the same Office serves. A
-workspace says whose work a page shows: the council's or the delegation's. Both use the same pages,
-and each row belongs to one of them. A subject is the key of the row that a task or a paper is
-about, such as `petition:12`. A paper's editions are its versions in the outgoing register.
+Both use the same pages, and each row belongs to one of them.
 """
 
 import re
@@ -187,7 +184,6 @@ def _set_cookie(request: PageRequest, name: str, workspace: str) -> None:
 
 
 def workspace_of_subject(connection: Connection, key: str) -> str:
-    """Return the workspace of a task's source."""
     subject = Subject.parse(key)
     if subject.kind not in SUBJECTS:
         return COUNCIL_WORK

@@ -1,7 +1,4 @@
-"""List, add and change the members of the delegation.
-
-The delegation is the province's members of the National Assembly, whom the same Office serves.
-"""
+"""List, add and change the members of the delegation."""
 
 from functools import partial
 from itertools import count
@@ -53,7 +50,6 @@ def index(request: PageRequest) -> Response:
 
 
 def member(request: PageRequest) -> Response:
-    """Show the form that adds or edits a member, or save it."""
     new_accounts: list[accounts.NewAccount] = []
     if save_form(request, partial(_form, request), partial(_save, request, new_accounts)):
         if new_accounts:
@@ -96,7 +92,6 @@ def _edited(request: PageRequest, connection: Connection) -> HeldPost | None:
 
 
 def _form(request: PageRequest, connection: Connection) -> MemberForm:
-    """Return the form for editing the member in the URL, or else for adding one."""
     if held := _edited(request, connection):
         position = "deputy" if seniority(held)[1] else held.rank
         form = MemberForm(

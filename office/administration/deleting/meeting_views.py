@@ -23,14 +23,12 @@ MAX_REASON = 300
 
 
 def confirm(request: PageRequest) -> Response:
-    """Ask for the reason for cancelling, and whether it applies to the rest of the series."""
     context = get_unopened(request)
     later = later_in_series(request, context.number)
     return render(request, "invitations/cancel.html", edited=context, later=later, most=MAX_REASON)
 
 
 def cancel(request: PageRequest) -> Response:
-    """Notify the invitees, then delete the meeting and, if asked, its later repeats."""
     numbers = [get_unopened(request).number]
     if request.form.get("scope") == "following":
         numbers += [announcement.session for announcement in later_in_series(request, numbers[0])]

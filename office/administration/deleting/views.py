@@ -26,7 +26,6 @@ from office.sessions.session.access import (
 
 
 def confirm(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show what depends on a session, and whether it can be deleted."""
     context = get_session(request)
     obstacle, after = _obstacle(request, context), _schedule_without(request, context)
     sets_rights = request.site.sessions.schedule().council == context.number
@@ -86,7 +85,6 @@ def _obstacle(request: PageRequest, context: SessionContext) -> UserError | None
 
 
 def _schedule_without(request: PageRequest, context: SessionContext) -> Schedule:
-    """Return the schedule as it would be after deleting this session."""
     schedule = request.site.sessions.schedule()
     others = {key: outline for key, outline in schedule.outlines.items() if key != context.number}
     return Schedule(others, localtime(request.now), schedule.departures)

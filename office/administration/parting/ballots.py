@@ -1,7 +1,6 @@
 """Find the ballots that either of two parted people may have cast, and tell the chair.
 
-Two people are parted when they were mistaken for one, and the later gets a new id. A ballot that
-was cast under the shared id is doubtful.
+A ballot that was cast under the shared id is doubtful.
 """
 
 from collections.abc import Iterator
@@ -57,7 +56,6 @@ def _could_decide(vote: Vote) -> bool | None:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each parting whose ballots no member of the presidium has looked at."""
     if not request.user.roles & CHAIRS:
         return
     partings = list_partings(request.db)

@@ -1,9 +1,4 @@
-"""Move mandates, posts and suspensions from one person to another.
-
-To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
-the old id, and `later` is the new one. A mandate is one person's time in office as a delegate
-within one term.
-"""
+"""Move mandates, posts and suspensions from one person to another."""
 
 from datetime import date
 

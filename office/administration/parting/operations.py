@@ -1,9 +1,4 @@
-"""Part and rejoin two people. The journal is never touched.
-
-To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
-the old id, and `later` is the new one. The journal is the record of the sessions, so ballots stay
-under the id that cast them.
-"""
+"""Part and rejoin two people. The journal is never touched."""
 
 from datetime import date
 

@@ -1,8 +1,4 @@
-"""The form that parts two people, and the page that says what followed.
-
-To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
-the old id, and `later` is the new one. A ballot is doubtful if either of them may have cast it.
-"""
+"""The form that parts two people, and the page that says what followed."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -30,7 +26,6 @@ from office.kit.shortcuts import or_404
 
 
 def part(request: PageRequest) -> Response:
-    """Ask from which day an id was somebody else's, and part the two."""
     person = request.path["person"]
     query = select(mandates.c.first_day).filter_by(person=person).order_by(mandates.c.first_day)
     days = or_404(list(request.db.scalars(query)) or None)
@@ -90,7 +85,6 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def mark_reviewed(request: PageRequest) -> Response:
-    """Note that the presidium has looked at the doubtful ballots, which ends its to-do."""
     parting = _get_parting(request)
     if request.session.person in (parting.earlier, parting.later):
         return detail(request, UserError("parting.own_ballots"))
@@ -100,7 +94,6 @@ def mark_reviewed(request: PageRequest) -> Response:
 
 
 def rejoin(request: PageRequest) -> Response:
-    """Make two parted people one again."""
     parting = _get_parting(request)
     try:
         _check_rights(request, parting.earlier, parting.later)

@@ -16,7 +16,6 @@ class ProfileForm(Form):
     place = TextField("profile.place", longest=80)
 
     def validate_name(self, field: Field) -> None:
-        """Refuse an empty name, an abolished level, no level, or one that the name contradicts."""
         stated, name = parse_name(field.data)
         chosen = self.level.data
         if not any(letter.isalnum() for letter in name):

@@ -1,8 +1,4 @@
-"""Save the profile, and set up what follows from it.
-
-The profile is the council's name, places and level: a province's council or a commune's, for
-example.
-"""
+"""Save the profile, and set up what follows from it."""
 
 from collections.abc import Iterable
 
@@ -61,6 +57,5 @@ def _list_as_place(tx: Change, old: Profile, new: Profile) -> None:
 
 
 def switch_modules(tx: Change, *, on: Iterable[str] = (), off: Iterable[str] = ()) -> None:
-    """Switch modules on and off, and note that the council has now chosen them itself."""
     modules_off = store.read_profile(tx.connection).modules_off.difference(on).union(off)
     store.save(tx, modules_off=" ".join(sorted(modules_off)), modules_chosen=True)

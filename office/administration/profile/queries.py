@@ -52,7 +52,6 @@ def modules_with_data(connection: Connection) -> set[str]:
 
 
 def count_open_work(connection: Connection, now: int) -> dict[str, int]:
-    """Return the number of unfinished items by module, for modules that have any."""
     conditions: dict[str, list[ColumnElement[bool]]] = {
         "petitions": [LIVE & petitions.c.state.not_in(_PETITION_ENDED)],
         "letters": [letters.c.state.not_in((LetterState.TOLD, LetterState.CLOSED)), OPEN_VISIT],

@@ -1,8 +1,4 @@
-"""Read a council's name as people type it, and work out which modules switch together.
-
-A module is a part of the office that a council can switch off, such as petitions. A council's level
-is that of its territory, such as a province or a commune.
-"""
+"""Read a council's name as people type it, and work out which modules switch together."""
 
 import re
 import unicodedata

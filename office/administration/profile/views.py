@@ -1,8 +1,4 @@
-"""The profile's form, the list of modules, and the page of a module that is off.
-
-The profile is the council's name, level and places. A module is a part of the office that a council
-can switch off, such as petitions.
-"""
+"""The profile's form, the list of modules, and the page of a module that is off."""
 
 from functools import partial
 
@@ -41,7 +37,6 @@ def build_form(request: PageRequest, connection: Connection) -> ProfileForm:
 
 
 def profile_page(request: PageRequest) -> Response:
-    """Show the profile's form with the list of modules, or save the form."""
     if save_form(request, partial(build_form, request), save_profile):
         return request.redirect(
             guide_or(request.site.auth, request.user.roles, f"{PROFILE_PAGE}?saved")

@@ -30,7 +30,6 @@ def load_steps(request: PageRequest) -> list[SetupStep]:
 
 
 def next_step(steps: list[SetupStep], skipped: frozenset[str]) -> SetupStep | None:
-    """Return the first step that can be done and was not skipped."""
     return next(
         (step for step in steps if step.path and not step.done and step.key not in skipped), None
     )
@@ -48,7 +47,6 @@ def _backup_step(request: PageRequest) -> SetupStep:
 
 
 def _council_steps(request: PageRequest) -> list[SetupStep]:
-    """Return the steps for the user's account, the profile, the delegates and the bodies."""
     account = accounts.find(request.site.auth, request.session.person)
     profile = current_profile()
     has_delegates = roster.has_delegates(request.db)

@@ -27,7 +27,6 @@ IMPORTS = {
 
 
 def index(request: PageRequest) -> Response:
-    """Show every step. The primary button opens the next one."""
     progress = first_run.progress(request.site.auth)
     steps = load_steps(request)
     return render(
@@ -42,7 +41,6 @@ def index(request: PageRequest) -> Response:
 
 
 def skip(request: PageRequest) -> Response:
-    """Leave a step for later."""
     key = request.form.get("step", "")
     if key not in {step.key for step in load_steps(request)}:
         raise UserError("doors.form_expired")
@@ -57,7 +55,6 @@ def end(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do with the open steps, skipped ones too, until the guide is ended."""
     if not first_run.is_guided(request.site.auth, request.user.roles):
         return
     language = request.user.language

@@ -1,7 +1,6 @@
 """The bodies' own e-mail addresses, and all links that an address holds.
 
-A link is a secret web address on which a body answers without signing in. It is mailed, or copied
-by a clerk. `subject` is the key of the page that shows a section, such as a unit's.
+`subject` is the key of the page that shows a section, such as a unit's.
 """
 
 from typing import Any
@@ -39,7 +38,6 @@ class BodyAddressForm(Form):
 def links_at(
     connection: Connection, body: str, address: str, *, with_copied: bool = False
 ) -> list[tuple[Links, BodyLink]]:
-    """Return a body's active links of all kinds that were mailed to an address."""
     addresses = {address, ""} if with_copied else {address} - {""}  # a copied link has none
     kinds = [kind.reminders.links for kind in assignment_kinds(with_off=True)] if addresses else []
     return [
@@ -88,7 +86,6 @@ def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
 
 
 def unit_section(request: PageRequest, subject: str) -> dict[str, Any] | None:
-    """Return the address form for a unit's page, or None if the user is not of the Office."""
     if not request.user.may(OFFICE):
         return None
     name = get_or_404(request.db, Unit, Subject.parse(subject).id).name
@@ -118,7 +115,6 @@ def edit(request: PageRequest) -> Response:
 
 
 def _form_context(request: PageRequest, body: str) -> dict[str, Any]:
-    """Return the address form, with the counts of the body's links and open work."""
     address = address_of(request.db, body)
     count = len(links_at(request.db, body, address, with_copied=True))
     owed = count_open_work(request.db, body)

@@ -1,8 +1,4 @@
-"""Finds the people and the e-mail address through which a body is reached.
-
-An item is one piece of work that a body owes, such as a task or a petition. Its lead is the unit
-that answers for it, and its assigner the person who gave it.
-"""
+"""Finds the people and the e-mail address through which a body is reached."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -30,8 +26,6 @@ class Lead(Protocol):
 
 
 class NamedLead(Record, frozen=True):
-    """A `Lead` on its own, without the rest of its item."""
-
     unit: int | None
     person: str
 
@@ -91,7 +85,6 @@ def with_deputies(
 
 
 def heads_of(connection: Connection, item: _OfUnit, today: date) -> list[str]:
-    """Return the accounts of those who head the item's unit today."""
     query = select(post.c.person).join_from(post, unit).order_by(post.c.id)
     query = query.where(post.c.unit == item.unit, post.c.rank == "head", post_is_staffed(today))
     return list(connection.scalars(query))

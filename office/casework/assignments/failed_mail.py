@@ -1,7 +1,4 @@
-"""Says which failed mails to a body's links still matter, and to whom.
-
-A link is a secret web address on which a body answers without signing in.
-"""
+"""Says which failed mails to a body's links still matter, and to whom."""
 
 from collections.abc import Collection
 from typing import Any

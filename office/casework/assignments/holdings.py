@@ -1,10 +1,4 @@
-"""The links that somebody has copied, and those that were mailed to their own address.
-
-A link is a secret web address on which a body answers without signing in, so whoever copied or
-received it still has access. When somebody leaves a post (a `Departure`), the hand-over page lists
-each thing they hold as a `Held`: `lost` says that they can no longer keep it, and `receivers` who
-could take it.
-"""
+"""The links that somebody has copied, and those that were mailed to their own address."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -84,7 +78,6 @@ def _find_mailed(connection: Connection, departure: Departure) -> Iterator[Held]
 
 
 def _describe(departure: Departure, links: Links, link: BodyLink, *, lost: bool) -> Held:
-    """Describe a link for the hand-over page."""
     kind = text(departure.request.user.language, f"assignments.held_kind_{links.kind}")
     title = f"{kind} · {holder_name(link)}"
     return Held(id=f"{links.kind}-{link.id}", title=title, lost=lost, otherwise="end")

@@ -1,7 +1,4 @@
-"""Hooks with which the shared code in `office.kit` asks about the work that a person owes.
-
-An item is one piece of that work, such as a task or a petition. Each kind has a `Worklist`.
-"""
+"""Hooks with which the shared code in `office.kit` asks about the work that a person owes."""
 
 from sqlalchemy import Connection, Engine, select
 
@@ -13,7 +10,6 @@ from office.kit.rights.actors import actor
 
 
 def notice_outdated(connection: Connection, notice: Notice, now: int) -> bool:
-    """Return whether a notice asks for work that its reader no longer owes."""
     kinds = (kind.worklist for kind in assignment_kinds() if notice.key in kind.requests)
     if (worklist := next(kinds, None)) is None:
         return False

@@ -1,9 +1,4 @@
-"""What a module declares, as `Slice.assignment`, to take part in lists, reminders and links.
-
-An item is one piece of work that a body owes, such as a task or a petition. A link is a secret web
-address on which the body answers without signing in, and a subject is the id of what it opens. A
-step is a reminder's distance in days from the deadline.
-"""
+"""What a module declares, as `Slice.assignment`, to take part in lists, reminders and links."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
@@ -25,8 +20,6 @@ ASSIGNMENT_KIND: Hook[AssignmentKind] = Hook(Reach.ACTIVE)
 
 
 class Worklist(Struct, frozen=True, kw_only=True):
-    """How a body's items of one kind are listed."""
-
     # Of the templates `list.html` and `row.html`, and the words `title`, `tab`, `item`,
     # `todo_more` and `view_<name>`.
     prefix: str
@@ -46,8 +39,6 @@ class Worklist(Struct, frozen=True, kw_only=True):
 
 
 class Reminders(Struct, frozen=True, kw_only=True):
-    """When and how a body is reminded of its items of one kind."""
-
     # The items whose clock runs, with `id`, `code`, `body`, `unit`, `due`, `told_on` (when the body
     # learnt that deadline), `subject` (what its link opens) and, for the default `assigners`,
     # `assigner` (an account).
@@ -83,7 +74,6 @@ class OwedItem(Struct, frozen=True):
 
 
 def load_owed(connection: Connection, query: Select[Any]) -> list[OwedItem]:
-    """Run a query that narrows `Reminders.items`."""
     return [
         OwedItem(
             row["id"],
@@ -107,8 +97,6 @@ class Helping(Struct, frozen=True):
 
 
 class AssignmentKind(Struct, frozen=True):
-    """One kind of work that bodies owe, such as tasks or petitions."""
-
     worklist: Worklist
     reminders: Reminders
     requests: Collection[str] = ()  # keys of the notices that are mailed only while work is owed
@@ -116,5 +104,4 @@ class AssignmentKind(Struct, frozen=True):
 
 
 def assignment_kinds(*, with_off: bool = False) -> list[AssignmentKind]:
-    """Return the kinds whose modules are switched on, or all."""
     return implementations_of(ASSIGNMENT_KIND, slices() if with_off else None)

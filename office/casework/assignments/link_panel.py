@@ -1,8 +1,4 @@
-"""The part of a clerk's page that mails, copies and revokes links, and shows their log.
-
-A link is a secret web address on which a body answers without signing in. Its subject is the id of
-what it opens, such as a task.
-"""
+"""The part of a clerk's page that mails, copies and revokes links, and shows their log."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -36,8 +32,6 @@ class AddressForm(Form):
 
 
 class LinkEvent(Record, frozen=True):
-    """An entry of the log, with the body and address of its link."""
-
     id: int
     action: str
     actor: str
@@ -48,8 +42,6 @@ class LinkEvent(Record, frozen=True):
 
 
 class LinkTarget(Struct, frozen=True, kw_only=True):
-    """What the links on one page open, and for which body."""
-
     subject: int
     body: str
     addressee: str  # the name under which the address is stored
@@ -58,8 +50,6 @@ class LinkTarget(Struct, frozen=True, kw_only=True):
 
 
 class LinkPanel(Struct, frozen=True):
-    """The panel for the links of one kind."""
-
     links: Links
     outbox: Outbox
     notice: str  # the key of the mail's subject
@@ -70,7 +60,6 @@ class LinkPanel(Struct, frozen=True):
     def deliveries(
         self, connection: Connection, subject: int, body: str, now: int
     ) -> dict[str, Any]:
-        """Return a body's active links, the ids of the `open` ones, and the last mail to each."""
         theirs = self.links.held_by(subject, body)
         links = self.links.list_active(connection, theirs)
         opening = self.links.open_now(connection, now, theirs) if links else []
@@ -83,7 +72,6 @@ class LinkPanel(Struct, frozen=True):
         return {"links": links, "open": {link.id for link in opening}, "mails": latest}
 
     def context(self, request: PageRequest) -> dict[str, Any]:
-        """Return the argument of the macros in `assignments/links.html`."""
         table = self.links.table
         log = select(events, table.c.body, table.c.address).join(table, table.c.id == events.c.link)
         log = log.where(events.c.kind == self.links.kind).order_by(events.c.id.desc())
@@ -148,7 +136,7 @@ class LinkPanel(Struct, frozen=True):
         return link
 
     def _mail(self, tx: Change, request: PageRequest, address: str) -> int:
-        """Grant a link to an address and queue the mail with it. Return the link's id."""
+        """Grant a link to an address and queue the mail with it."""
         target = self._open_target(tx, request)
         if request.form.get("remember"):
             remember_address(tx, target.addressee, address)
@@ -157,7 +145,6 @@ class LinkPanel(Struct, frozen=True):
         return link
 
     def _copy(self, request: PageRequest) -> str:
-        """Grant a link without an address, and return its URL with a new key."""
         with change(request.site.office, request.acting_user, request.now) as tx:
             target = self._open_target(tx, request)
             link = self._grant(tx, request, target, "")
@@ -185,5 +172,4 @@ def _drop_address(tx: Change, target: LinkTarget, body: str, address: str) -> No
 
 
 def _body_query(request: PageRequest) -> str:
-    """Return the query that selects one of several bodies on a page."""
     return urlencode({"body": request.query["body"]}) if "body" in request.query else ""

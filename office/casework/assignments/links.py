@@ -35,8 +35,6 @@ MAX_LINKS = 20  # for one subject and body
 
 
 class Action(StrEnum):
-    """What the log records about a link."""
-
     GRANTED = auto()
     OPENED = auto()
     DOWNLOADED = auto()
@@ -53,8 +51,6 @@ class Action(StrEnum):
 
 
 class LinkFields(Protocol):
-    """The columns that the links of every kind have."""
-
     @property
     def id(self) -> int: ...
 
@@ -66,8 +62,6 @@ class LinkFields(Protocol):
 
 
 class BodyLink(Record, frozen=True):
-    """A link of any kind, without the columns of that kind."""
-
     id: int
     body: str
     address: str  # empty if a clerk has copied the link
@@ -94,7 +88,6 @@ class Links(Struct, frozen=True, kw_only=True):
         return self.subject.table
 
     def held_by(self, subject: int, body: str) -> ColumnElement[bool]:
-        """Return the condition that matches a body's links to a subject."""
         return (self.subject == subject) & (self.table.c.body == body)
 
     def active(self, connection: Connection, *conditions: ColumnElement[bool]) -> list[Row[Any]]:
@@ -108,7 +101,6 @@ class Links(Struct, frozen=True, kw_only=True):
     def list_active(
         self, connection: Connection, *conditions: ColumnElement[bool]
     ) -> list[BodyLink]:
-        """Return the same links as `active`, with only the columns that all kinds have."""
         return [BodyLink.from_row(row) for row in self.active(connection, *conditions)]
 
     def open_now(
@@ -177,7 +169,6 @@ class Links(Struct, frozen=True, kw_only=True):
                     self._clear_failures(connection, subject, body)
 
     def revoke(self, tx: Change, link: int) -> None:
-        """Close a link for good, and log who did so."""
         if self.in_change_log:
             tx.update(self.table, link, revoked_at=tx.now)
         else:
@@ -212,8 +203,6 @@ class Links(Struct, frozen=True, kw_only=True):
         ]
 
     def zalo_page(self) -> Page:
-        """Return the page on which a link's holder agrees to Zalo messages, or stops them."""
-
         def handler(request: PageRequest) -> Response:
             link = self.authenticate(request, request.db)
             return link_consent(request, link.address)
@@ -246,7 +235,6 @@ class Links(Struct, frozen=True, kw_only=True):
         clear_failures(connection, self.table.name, FAILED.link.in_(theirs))
 
     def _was_revoked(self, connection: Connection, subject: int, body: str, address: str) -> bool:
-        """Return whether somebody has revoked one of this address's links to the subject."""
         links = (
             select(self.table.c.id).filter_by(address=address).where(self.held_by(subject, body))
         )
@@ -272,12 +260,10 @@ class Links(Struct, frozen=True, kw_only=True):
 
 
 def link_holder(request: PageRequest, link: LinkFields) -> ActingUser:
-    """Return the name under which a link's changes are logged."""
     return ActingUser(holder_name(link), request.user.address)
 
 
 def holder_name(link: LinkFields) -> str:
-    """Return the link's address, or else its body, followed by its id."""
     return f"{link.address or link.body} (#{link.id})"
 
 

@@ -1,7 +1,6 @@
 """The list of all that a body owes, its filters, its counts and its lines on today's page.
 
-An item is one piece of owed work. Each kind of item, such as tasks or petitions, declares a
-`Worklist`. A view is a named filter of a list, such as "owed".
+A view is a named filter of a list, such as "owed".
 """
 
 from collections.abc import Iterator, Mapping
@@ -29,8 +28,6 @@ NAMED_TODAY = 3  # of each kind
 
 
 class Selection(NamedTuple):
-    """The items of one kind that meet a condition."""
-
     kind: Worklist
     condition: ColumnElement[bool]
 
@@ -47,7 +44,6 @@ class _PressingItem(Record, frozen=True):
 
 
 def index(request: PageRequest) -> Response:
-    """Show what is owed of all kinds."""
     owed = [_owed(kind, request) for kind in _worklists(request)]
     total = sum(_count(request.db, selection) for selection in owed)
     page = _page(request, owed, "owed", total)
@@ -55,7 +51,6 @@ def index(request: PageRequest) -> Response:
 
 
 def filtered(kind: Worklist, request: PageRequest) -> Response:
-    """Show the list for one kind, with that kind's further views."""
     actor = actor_of(request)
     context = list_context(request, kind, kind.visible(actor), kind.views(actor))
     return render(request, f"{kind.prefix}/list.html", 200, home=kind.path, **context)
@@ -67,7 +62,6 @@ def list_context(
     visible: ColumnElement[bool],
     views: Mapping[str, ColumnElement[bool]],
 ) -> dict[str, Any]:
-    """Return the values of one kind's list, which the holder of a link may also get."""
     view = request.query.get("view", "")
     if view not in views:
         view = "owed"
@@ -82,7 +76,6 @@ def count_owed(kind: Worklist, request: PageRequest) -> int:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the most pressing items of each kind by name, and one line for the rest."""
     t = partial(text, request.user.language)
     for kind in _worklists(request):
         query = select(
@@ -112,12 +105,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _worklists(request: PageRequest) -> list[Worklist]:
-    """Return the lists that the user may open."""
     return [kind.worklist for kind in assignment_kinds() if request.user.may(kind.worklist.allowed)]
 
 
 def _owed(kind: Worklist, request: PageRequest) -> Selection:
-    """Select what the user owes of one kind."""
     actor = actor_of(request)
     return Selection(kind, kind.visible(actor) & kind.views(actor)["owed"])
 
@@ -128,7 +119,6 @@ def _count(connection: Connection, selection: Selection) -> int:
 
 
 def _by_deadline(columns: Any) -> list[ColumnElement[Any]]:
-    """Return the sort order: urgent items first, then by deadline."""
     return [columns.is_urgent.desc(), columns.deadline.asc().nulls_last(), columns.id]
 
 
@@ -159,7 +149,6 @@ def _page(
 def _sorted_keys(
     connection: Connection, selections: list[Selection], view: str, start: int
 ) -> list[tuple[str, int]]:
-    """Return the kind's prefix and the id of each item on the page that begins at `start`."""
     query: Select[*tuple[Any, ...]]
     kind, condition = selections[0]
     if view in kind.orders:

@@ -1,9 +1,4 @@
-"""Mail to the holders of links, and their one daily mail with the reminders of all kinds.
-
-A link is a secret web address on which a body answers without signing in, and a link's subject is
-the id of what it opens. A kind is a kind of work, such as tasks or petitions. A digest is the daily
-mail.
-"""
+"""Mail to the holders of links, and their one daily mail with the reminders of all kinds."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -37,8 +32,6 @@ MAX_LINES = 100  # in one mail
 
 
 class QueuedMail(Record, frozen=True):
-    """A row of any `mail_table`."""
-
     id: int
     link: int
     key: str
@@ -54,8 +47,6 @@ class _WaitingReminder(QueuedMail, frozen=True):
 
 
 class _Line(NamedTuple):
-    """One paragraph of a daily mail."""
-
     kind: Reminders
     mails: list[_WaitingReminder]  # all that wait for one link and deadline
     due: date
@@ -97,12 +88,10 @@ def send_digests(job: Job) -> None:
 
 
 def next_digest(connection: Connection, settings: Settings, now: int) -> int | None:
-    """Return when the next daily mail is due, if any waits."""
     return next_mail(_outboxes(), connection, settings, now)
 
 
 def _outboxes() -> Iterator[Outbox]:
-    """Yield each kind's outbox of reminders."""
     for kind in assignment_kinds():
         yield Outbox(kind.reminders.mails, JOB_NAME, partial(_send_digest, kind.reminders))
 
@@ -112,7 +101,6 @@ def _next_morning(now: int) -> int:
 
 
 def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
-    """Send a reminder together with the others that wait for its body and address."""
     with job.office.connect() as connection:
         link = fetch_one(connection, BodyLink, select(kind.links.table).filter_by(id=mail.link))
         lines = [

@@ -1,9 +1,4 @@
-"""Mails all that a body owes to an address, as when another official has taken it over.
-
-An item is one piece of work that a body owes, such as a task or a petition, and its subject is the
-id of what the body's link opens. A link is a secret web address that opens the work without signing
-in.
-"""
+"""Mails all that a body owes to an address, as when another official has taken it over."""
 
 from sqlalchemy import Connection
 
@@ -16,7 +11,6 @@ from office.kit.jobs.queue import run_now
 
 
 def count_open_work(connection: Connection, body: str) -> int:
-    """Return how many open items a body leads or helps with."""
     kinds = assignment_kinds()
     led = sum(len(_owed(connection, kind.reminders, body)) for kind in kinds)
     return led + sum(len(kind.helping.subjects(connection, body)) for kind in kinds if kind.helping)

@@ -3,10 +3,7 @@
 The job first runs soon after midnight, so that the day's reminders join the morning's mail.
 Those that it records after that mail leave at once.
 
-An item is one piece of work that a body owes, such as a task or a petition, and its subject is the
-id of what the body's link opens. A step is a reminder's distance in days from the deadline,
-negative before it. A mark is the stored record of a sent reminder. To escalate is to tell the
-body's heads and whoever assigned the work.
+To escalate is to tell the body's heads and whoever assigned the work.
 """
 
 from collections.abc import Sequence
@@ -40,8 +37,6 @@ LONGEST_HOLIDAYS = timedelta(days=31)  # by which days off can bring a reminder 
 
 
 class _SentReminder(Record, frozen=True):
-    """A scheduled reminder that was sent for the item `id`."""
-
     id: int
     step: int
     day: date | None
@@ -102,7 +97,6 @@ def send_reminder(
 
 
 def next_reminder(connection: Connection, kind: Reminders, id: int, today: date) -> date | None:
-    """Return the day of an item's next reminder, if it gets one."""
     query = kind.items.where(kind.items.selected_columns.id == id)
     item = next(iter(load_owed(connection, query)), None)
     if item is None:
@@ -119,7 +113,6 @@ def next_reminder(connection: Connection, kind: Reminders, id: int, today: date)
 def _pending(
     connection: Connection, kind: Reminders, today: date, *conditions: ColumnElement[bool]
 ) -> list[tuple[OwedItem, int]]:
-    """Return the items that are due a reminder today, each with that reminder's step."""
     schedules = kind.steps(connection)
     earliest = min((step for steps in schedules.values() for step in steps), default=0)
     columns = kind.items.selected_columns
@@ -139,7 +132,6 @@ def _pending(
 def _marks(
     connection: Connection, kind: Reminders, query: Select[Any]
 ) -> dict[int, list[_SentReminder]]:
-    """Return by item the scheduled reminders that were sent for its current deadline."""
     items = query.subquery()
     table = kind.marks.table
     sent = select(items.c.id, table.c.step, table.c.day).where(
@@ -188,7 +180,6 @@ def _escalate(connection: Connection, kind: Reminders, items: Sequence[OwedItem]
 
 
 def _run(job: Job) -> None:
-    """Record the reminders that are due for all kinds, and send the daily mails."""
     for kind in (declared.reminders for declared in assignment_kinds()):
         with job.office.connect() as connection:
             pending = _pending(connection, kind, localtime(job.now).date())

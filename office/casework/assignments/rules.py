@@ -1,7 +1,4 @@
-"""When a deadline may be extended, which reminders count as sent, and which one escalates.
-
-A step is a reminder's distance in days from the deadline, negative before it.
-"""
+"""When a deadline may be extended, which reminders count as sent, and which one escalates."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -37,7 +34,6 @@ def counts_as_sent(step_day: date, sent_on: date | None, today: date) -> bool:
 
 
 def escalates(step: int, steps: Sequence[int]) -> bool:
-    """Return whether this is the last reminder of work that is overdue."""
     return step > 0 and step == max(steps)
 
 

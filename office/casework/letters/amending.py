@@ -1,6 +1,5 @@
 """Changes a transfer's body or deadline when the paper that asks for the change is issued.
 
-A transfer is the step that sends a citizen's letter to a body, the authority that must settle it.
 An edit of the transfer's paper may request another body or deadline; the request takes effect only
 when the paper is issued. `course` is all the steps of the letter, and `first` is the original step
 behind any corrections of its paper.
@@ -42,7 +41,6 @@ def fields_of(course: Sequence[StepWithPaper], first: StepWithPaper) -> tuple[Re
 
 
 def _is_last(course: Sequence[StepWithPaper], step: StepWithPaper) -> bool:
-    """Return whether nothing but corrections follows a step."""
     return all(later.act == Act.CORRECT for later in course if later.id > step.id)
 
 

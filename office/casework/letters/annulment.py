@@ -1,9 +1,6 @@
 """Returns a letter to the clerk when the paper that moved it on is annulled or withdrawn.
 
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. A paper is void once it is annulled, or
-withdrawn before it got a number. The letter then goes back to the state that it had before that
-step.
+The letter then goes back to the state that it had before that step.
 """
 
 from collections.abc import Collection, Iterator

@@ -12,7 +12,6 @@ from office.text.privacy.reissues import count_reissues
 
 
 def code_of(settings: Settings, letter: int, reissued: int = 0) -> str:
-    """Return a letter's lookup code after it has been reissued so many times."""
     return make_code(key_of(settings), "ĐT", letter, reissued)
 
 

@@ -1,9 +1,4 @@
-"""A letter's own page: its writer, what it says, what was done and what may be done next.
-
-A writer is the citizen who sent a letter. A protected writer is one whose identity is secret,
-usually because they denounce somebody. A step is one recorded action on a citizen's letter, such as
-a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
-"""
+"""A letter's own page: its writer, what it says, what was done and what may be done next."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -46,7 +41,6 @@ OFFERED = 5
 
 
 def page(request: PageRequest) -> Response:
-    """Show the letter in the URL with its steps, papers, deadline and history."""
     today = localtime(request.now).date()
     letter = store.get_requested_letter(request.db, request, READ)
     identities = Identities(request.db, request.site.auth.settings)
@@ -81,7 +75,6 @@ def page(request: PageRequest) -> Response:
 
 
 def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
-    """Return the URL of a letter's outgoing paper, if the user may read that letter."""
     letter = store.find_by_step(request.db, steps.c.paper == paper.id)
     return chosen_path(paper) if letter and may(actor_of(request), READ, letter) else None
 
@@ -108,7 +101,6 @@ def _unnumbered(connection: Connection, letter: Letter) -> int | None:
 
 
 def _about_writer(request: PageRequest, letter: Letter) -> dict[str, object]:
-    """Return the template values that depend on whether the writer is protected."""
     identities = Identities(request.db, request.site.auth.settings)
     shown, linked = identities.one(letter.writer), store.family(request.db, letter.id)
     same_writer = _by_same_writer(request.db, identities, shown.writer) if shown.writer else []

@@ -39,7 +39,6 @@ RECALLED = (
 
 
 def with_parents(connection: Connection, petition: int) -> set[int]:
-    """Return a petition and those that it was split from."""
     parent = store.load_petition(connection, petition).parent
     return {petition, *(with_parents(connection, parent) if parent else ())}
 
@@ -118,7 +117,6 @@ def erase_secret_petition(tx: Change, petition: int) -> None:
 
 
 def _with_parts(connection: Connection, petition: int) -> set[int]:
-    """Return a petition and all parts that were split from it, at any depth."""
     parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
     return {petition}.union(*(_with_parts(connection, part) for part in parts))
 
@@ -142,7 +140,6 @@ def _erase_words(tx: Change, ids: set[int], placeholder: str) -> None:
 
 
 def _files_of(ids: set[int]) -> Select[Any]:
-    """Select the attachments of these petitions."""
     query = select(attachments).filter_by(table_name=petitions.name).order_by(attachments.c.id)
     return query.where(attachments.c.row_id.in_([*map(str, ids)]))
 

@@ -1,9 +1,4 @@
-"""The forms that register a letter and edit its class and other facts.
-
-A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. A
-denunciation or mixed letter is `PROTECTED`: the writer's details and own words are kept encrypted
-("sealed"), and staff write a neutral summary that is shown instead.
-"""
+"""The forms that register a letter and edit its class and other facts."""
 
 from datetime import date
 from functools import partial
@@ -33,7 +28,6 @@ from office.kit.forms.views import save_form
 
 
 def new(request: PageRequest) -> Response:
-    """Show the form for a new letter, or register the letter."""
     if letter := save_form(request, partial(_new_form, request), partial(_receive, request)):
         return request.redirect(f"{PATH}/{letter}")
     form = _new_form(request, request.db)
@@ -47,7 +41,6 @@ def new(request: PageRequest) -> Response:
 
 
 def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
-    """Return the form for a new letter, whose day of receipt must be this year or last."""
     form = NewLetterForm(request.user.language, form_with_withheld_fields(request))
     today = localtime(request.now).date()
     form.connection, form.first, form.today = connection, date(today.year - 1, 1, 1), today
@@ -57,7 +50,6 @@ def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
 
 
 def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
-    """Register the letter of a valid form, and return its id."""
     values: dict[str, Any] = form.data | {"earlier": form.earlier_id}
     writer = Writer(**{field: values.pop(field) for field in FIELDS})
     letter = store.receive(tx, request.site.auth.settings, NewLetter(writer=writer, **values))
@@ -80,7 +72,6 @@ def edit(request: PageRequest) -> Response:
 
 
 def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
-    """Return the edit form of the letter in the URL, with its stored or submitted values."""
     letter = store.get_requested_letter(connection, request, KEEP)
     earlier = store.get_letter(connection, letter.earlier).code if letter.earlier else ""
     form = LetterForm(
@@ -99,7 +90,6 @@ def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
 
 
 def _amend(request: PageRequest, tx: Change, form: LetterForm) -> int:
-    """Save a valid edit form, seal what its new class requires, and return the letter's id."""
     letter = store.get_requested_letter(tx.connection, request, KEEP)
     identities = Identities(tx.connection, request.site.auth.settings)
     values: dict[str, Any] = form.data | {"earlier": form.earlier_id}
@@ -120,7 +110,6 @@ def _amend(request: PageRequest, tx: Change, form: LetterForm) -> int:
 
 
 def record_signature(request: PageRequest) -> Response:
-    """Note that the writer of an online letter has signed it and shown who they are."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         letter = store.get_requested_letter(tx.connection, request, KEEP)
         named = Identities(tx.connection, request.site.auth.settings).has_name(letter.writer)

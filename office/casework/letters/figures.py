@@ -1,7 +1,6 @@
 """Counts a year's letters by class and outcome. Each number links to its list.
 
-A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. Its
-outcome is what the Office first did with it, such as transferring it.
+Its outcome is what the Office first did with it, such as transferring it.
 """
 
 from collections import Counter

@@ -1,8 +1,7 @@
 """Keeps a denouncer out of a form that is shown again, without losing what was typed.
 
 When a form is refused, the page must not show the writer's name and details. They are encrypted
-("sealed") into the hidden field `HELD`, and put back when the form is submitted again. To mask is
-to replace a person's name and details in a text with a placeholder.
+("sealed") into the hidden field `HELD`, and put back when the form is submitted again.
 """
 
 from collections.abc import Callable, Iterable
@@ -69,7 +68,6 @@ def show_filled(
 
 
 def _rewrite(form: Form, names: Iterable[str], rewrite: Callable[[str], str]) -> None:
-    """Replace what was typed into the named fields with the result of `rewrite`."""
     for field in (form.fields[name] for name in names if name in form):
         if (rewritten := rewrite(field.typed)) != field.typed:
             field.data, field.raw_data, field.suggestion = rewritten, [rewritten], ""

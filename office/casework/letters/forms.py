@@ -1,8 +1,4 @@
-"""The forms of a letter, of its writer and of a step.
-
-A writer is the citizen who sent a letter. A step is one recorded action on a citizen's letter, such
-as a transfer or a reminder. A letter's `kind` is protected if it may be a denunciation.
-"""
+"""The forms of a letter, of its writer and of a step."""
 
 import re
 from datetime import date
@@ -38,7 +34,6 @@ LONGEST_TEXT = 30_000  # a moved letter starts with the whole text of every merg
 
 
 def _choice(column: ListColumn, **more: Any) -> ChoiceField:
-    """Return a field with the label and the choices of a column of the list."""
     return ChoiceField(column.label, column.choices, width=2, **more)
 
 
@@ -57,7 +52,6 @@ class NeutralSummaryField(LongTextField):
         super().__init__("letters.neutral", **kwargs)
 
     def pre_validate(self, form: BaseForm) -> None:
-        """Require a summary for a protected kind."""
         if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
             raise StopValidation(text(self.language, "letters.neutral_needed"))
         super().pre_validate(form)
@@ -80,8 +74,6 @@ def require_neutral(field: Field, form: BaseForm) -> None:
 
 
 class MoveForm(Form):
-    """Makes a letter of an entry in another register."""
-
     kind = ChoiceField(
         "triage.kind", {kind: f"letters.kind_{kind}" for kind in Kind}, required=True
     )
@@ -104,8 +96,6 @@ class _DatedForm(Form):
 
 
 class _ReceiptForm(Form):
-    """The fields with which every form of a letter begins."""
-
     kind = _choice(labels.KIND, required=True)
     received = DateField("letters.received", required=True, width=2)
     source = _choice(labels.SOURCE, default=Source.POST)

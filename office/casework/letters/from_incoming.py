@@ -37,7 +37,6 @@ _TEXTS = ("sender", "notation", "title", "note", "instruction", "outcome")
 
 
 def to_letters(request: PageRequest) -> Response:
-    """Show the form that moves an incoming paper to the letters, or move it."""
     form = MoveForm(request.user.language, request.form or None)
     if request.form and form.accepted():
         letter = run_idempotent(request, partial(_move, request, form.data))
@@ -59,7 +58,6 @@ def _get_paper(connection: Connection, request: PageRequest) -> IncomingPaper:
 
 
 def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
-    """Register a paper as a letter with its files, erase the paper, and return the letter's id."""
     paper, settings = _get_paper(tx.connection, request), request.site.auth.settings
     writer = Writer(name=data["name"], address=data["address"], phone=data["phone"])
     source = Source.FORWARDED if paper.notation else Source.POST

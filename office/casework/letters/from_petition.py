@@ -1,7 +1,7 @@
 """Moves a petition that is really a citizen's letter to the register of letters.
 
-A petition is a voter's request, which every delegate may read. A complaint or denunciation belongs
-among the letters instead, where its writer's details are encrypted ("sealed").
+A complaint or denunciation belongs among the letters instead, where its writer's details are
+encrypted ("sealed").
 """
 
 from collections.abc import Callable
@@ -38,7 +38,6 @@ PETITION_WRITER: Hook[Callable[[Change, Settings, int], int | None]] = Hook(Reac
 
 
 def to_letters(request: PageRequest) -> Response:
-    """Show the form that moves a petition to the letters, or move it."""
     language = request.user.language
     form = MoveForm(language, request.form or None)
     if request.form and form.accepted():
@@ -93,7 +92,6 @@ def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
 
 
 def _known_sender(tx: Change, settings: Settings, petition: int) -> int | None:
-    """Return the id of the sealed writer that another module keeps for this petition, if any."""
     hooks = implementations_of(PETITION_WRITER)
     return next(filter(None, (hook(tx, settings, petition) for hook in hooks)), None)
 

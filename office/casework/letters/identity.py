@@ -3,11 +3,9 @@
 Every writer is sealed, protected or not. Keep only the id that `seal` returns, and pass every text
 that a person types about them through `scrub` before it is stored or shown again.
 
-To seal is to encrypt, and to open is to decrypt. A protected writer is one whose identity is
-secret, usually because they denounce somebody. Seeing their details needs a personal permit and a
-reason, and is logged as a look. Other writers are ordinary: any reader of the register sees them,
-and they can be searched by marks, which are keyed digests of their name and numbers. To mask is to
-replace a person's name and details in a text with a placeholder.
+Seeing their details needs a personal permit and a reason, and is logged as a look. Other writers
+are ordinary: any reader of the register sees them, and they can be searched by marks, which are
+keyed digests of their name and numbers.
 """
 
 from collections.abc import Callable, Iterable
@@ -59,8 +57,6 @@ class WriterView(Struct, frozen=True):
 
 
 class Identities:
-    """The sealed writers, under a key that is derived from the installation's."""
-
     def __init__(self, connection: Connection, settings: Settings) -> None:
         self._connection, self.key = connection, key_of(settings)
 
@@ -155,7 +151,6 @@ class Identities:
         }
 
     def one(self, id: int) -> WriterView:
-        """Return one writer as any reader may see them, or raise NotFound."""
         return self.shown([self._get(id).id])[id]
 
     def open(self, tx: Change, id: int, field: str, reason: str) -> Writer:
@@ -241,7 +236,6 @@ class Identities:
         return self._get(id).originals is not None or bool(self._statements(id))
 
     def _kept_texts(self, id: int) -> list[str]:
-        """Return the texts that `keep_originals` has sealed."""
         sealed = self._get(id).originals
         return json.decode(self.key.unseal(sealed), type=list[str]) if sealed else []
 
@@ -276,7 +270,6 @@ class Identities:
         return {"sealed": sealed, "protected": protected, "marks": marks, "texts_masked": False}
 
     def _mark(self, words: str, key: Key) -> str:
-        """Return the keyed digest under which a name or number is found."""
         # The office's search drops leading zeros.
         bare = normalize_text(words).replace(" ", "").lstrip("0")
         return key.digest("mark", bare.encode()).hex()[:16]
@@ -298,7 +291,6 @@ class Identities:
             return None
 
     def _opened(self, row: LetterWriter) -> Writer:
-        """Return a writer's details, or refuse if this installation's key does not open them."""
         if (writer := self._unsealed(row)) is None:
             raise UserError("letters.other_key")
         return writer

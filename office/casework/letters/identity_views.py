@@ -1,9 +1,4 @@
-"""Shows one field of a protected writer for a reason, corrects a writer, and ends a protection.
-
-A writer is the citizen who sent a letter. A protected writer is one whose identity is secret,
-usually because they denounce somebody. A look is a logged viewing of a protected writer's details.
-It needs a personal permit and a reason.
-"""
+"""Shows one field of a protected writer for a reason, corrects a writer, and ends a protection."""
 
 from collections.abc import Callable
 from functools import partial
@@ -66,7 +61,6 @@ def look(request: PageRequest) -> Response:
 
 
 def _open(request: PageRequest, id: int, what: str) -> Writer:
-    """Return a writer's details after logging the look with the submitted reason."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         return _identities(request, tx.connection).open(
             tx, id, what, request.form.get("reason", "")
@@ -101,7 +95,6 @@ def _page(
 
 
 def correct(request: PageRequest) -> Response:
-    """Show the form that corrects a writer's details, or save it."""
     id, error = parse_id(request.path["id"]), None
     origin, form = _origin(request.db, id), _form(request, request.db)
     try:
@@ -146,6 +139,5 @@ def _identities(request: PageRequest, connection: Connection) -> Identities:
 
 
 def _origin(connection: Connection, writer: int) -> str:
-    """Return the URL of one of the writer's letters, or of the list if they have none."""
     letter = connection.scalar(select(letters.c.id).filter_by(writer=writer).limit(1))
     return f"{PATH}/{letter}" if letter else PATH

@@ -1,9 +1,4 @@
-"""Seals and masks texts stored by an earlier release, or before their writer was protected.
-
-A protected writer is one whose identity is secret, usually because they denounce somebody. To seal
-a text is to replace it whole and keep it encrypted. To mask it is to replace only the writer's name
-and details.
-"""
+"""Seals and masks texts stored by an earlier release, or before their writer was protected."""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -45,7 +40,6 @@ def _protect_stored(job: Job) -> None:
 
 
 def _seal_notes(job: Job) -> None:
-    """Seal the notes of protected visitors that are still readable."""
     with job.office.connect() as connection:
         ids = unsealed_visitors(connection)
     for id in ids:
@@ -55,7 +49,6 @@ def _seal_notes(job: Job) -> None:
 
 
 def _mask_names(job: Job) -> None:
-    """Mask every protected writer in their stored texts, if that has not been done yet."""
     with job.office.connect() as connection:
         ids = connection.scalars(UNMASKED).all()
     redacted = False

@@ -72,7 +72,6 @@ class Letters(Listing):
         return name != FLAG.name and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
-        """Return the SQL condition of one filter."""
         if name == FLAG.name:
             return and_(*(flag_condition(value, self.today) for value in values))
         return super().condition(name, values)
@@ -118,7 +117,6 @@ class _Exporter(Exporter):
     def _prepare(
         self, job: Job, connection: Connection, rows: Sequence[Mapping[Any, Any]]
     ) -> Sequence[Mapping[Any, Any]]:
-        """Return the rows to export, with protected writers masked in their texts."""
         masked = Identities(connection, job.settings).masked(map(Letter.from_mapping, rows))
         return [letter.as_dict() for letter in masked]
 

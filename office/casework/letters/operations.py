@@ -1,9 +1,4 @@
-"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline.
-
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. The body is the authority that must settle the
-letter. A limit is a legal time limit, stored in the letter's `due` columns.
-"""
+"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline."""
 
 from datetime import date
 
@@ -59,7 +54,6 @@ def record_earlier(tx: Change, letter_id: int, step: NewStep, due: date | None =
 
 
 def _apply(tx: Change, letter: Letter, step: NewStep, values: Values, *, with_paper: bool) -> int:
-    """Write `values` to the letter, store the step, and return the step's id."""
     store.amend(tx, letter.id, **values, backlog=False)
     step = structs.replace(step, body=step.body or values.get("body", letter.body))
     paper = _enter_paper(tx, letter, step) if with_paper else None

@@ -1,9 +1,4 @@
-"""Shows and exports the log of who has seen protected writers, and grants the permits for that.
-
-A protected writer is one whose identity is secret, usually because they denounce somebody. A look
-is a logged viewing of a protected writer's details. Only somebody with a personal permit may take
-one.
-"""
+"""Shows and exports the log of who has seen protected writers, and grants the permits for that."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -43,7 +38,6 @@ HEADINGS = (
 
 
 def review(request: PageRequest) -> Response:
-    """Show or export the log of looks, with the permits that hold today."""
     filters = look_filters(request, FILTERS)
     try:
         query, error = _filtered(filters), None
@@ -74,7 +68,6 @@ def look_filters(request: PageRequest, names: Iterable[str]) -> dict[str, str]:
 
 
 def _filtered(filters: Mapping[str, str]) -> Select[*tuple[Any, ...]]:
-    """Select the looks that match the filters, newest first."""
     query = select(looks).where(*Period.parse(filters).conditions(looks.c.at))
     if "writer" in filters:
         query = query.filter_by(writer=parse_id(filters["writer"]))
@@ -87,7 +80,6 @@ def _filtered(filters: Mapping[str, str]) -> Select[*tuple[Any, ...]]:
 
 
 def _export_rows(request: PageRequest, query: Select[*tuple[Any, ...]]) -> list[list[str]]:
-    """Return a row for each look: when, who, which letter or visitor, which field, and why."""
     language, names = request.user.language, accounts.names(request.site.auth)
     looked_at = letters.c.writer.in_(select(looks.c.writer))
     codes = defaultdict(list)

@@ -1,9 +1,6 @@
 """Keeps a writer out of the edits of their letter's papers, and out of the outgoing register.
 
-A writer is the citizen who sent a letter. A paper is an outgoing document about that letter, whose
-proposed text staff may edit. Stored texts hold the placeholder `WRITER`, and the name is filled in
-only on printing. To mask is to replace a person's name and details in a text with a placeholder. A
-protected writer is one whose identity is secret, usually because they denounce somebody.
+Stored texts hold the placeholder `WRITER`, and the name is filled in only on printing.
 """
 
 import re

@@ -1,9 +1,6 @@
 """Supplies the papers of letters to the editor in `paperwork`, and sends them as files.
 
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. The editor sees only the placeholder `WRITER`;
-the citizen's name is filled in on printing. A protected writer is one whose identity is secret,
-usually because they denounce somebody. They are named only in the copy that is addressed to them.
+The editor sees only the placeholder `WRITER`; the citizen's name is filled in on printing.
 """
 
 from collections.abc import Mapping
@@ -51,7 +48,6 @@ class _LetterWithStep(Letter, frozen=True):
 
 
 def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the paper whose step has the id `key`, if the user may read it."""
     id = parse_id(key)
     query = select(letters).join(steps).where(steps.c.id == id, steps.c.paper.is_not(None))
     letter = fetch_first(request.db, Letter, query)
@@ -66,7 +62,6 @@ def _draft(
     id: int,
     addressed: bool = False,
 ) -> PaperDraft:
-    """Return the draft of a step's paper, editable if the user handles letters."""
     settings, language = request.site.auth.settings, request.user.language
     draft = _read_only_draft(
         request.site.office, request.db, settings, language, letter, id, addressed
@@ -126,7 +121,6 @@ def _read_only_draft(
     is_addressed = shown.protected and first.act in TO_WRITER
 
     def reword(values: Mapping[str, str]) -> PaperDraft:
-        """Return the draft as it would read with another body or deadline."""
         with office.connect() as reading:
             other = amending.amended(reading, first, values)
         facts, words = words_for(course, structs.replace(step, body=other.body, due=other.due))

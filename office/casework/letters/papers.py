@@ -1,9 +1,7 @@
 """Composes the paper of a step. `WRITER` stands for the writer until the paper is printed.
 
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. A course is all the steps of a letter, in order.
-The body is the authority that must settle the letter. A paper's facts are the lines that come from
-the record; its text is the proposed wording below them.
+A paper's facts are the lines that come from the record; its text is the proposed wording below
+them.
 """
 
 from collections.abc import Iterator, Sequence
@@ -47,8 +45,6 @@ _WITH_PAPERS = select(
 
 
 class StepWithPaper(LetterStep, frozen=True):
-    """A step with its entry in the outgoing register, if it has one, and its letter's writer."""
-
     number: str | None
     dated: date | None
     paper_state: str | None
@@ -58,7 +54,6 @@ class StepWithPaper(LetterStep, frozen=True):
 
 
 def subject_of(step: int) -> str:
-    """Return the subject under which `paperwork` stores the edits of a step's paper."""
     return f"{SUBJECT}:{step}"
 
 
@@ -159,7 +154,6 @@ def _facts(
 
 
 def _text(letter: Letter, step: StepWithPaper, speaker: str, protected: bool) -> Iterator[str]:
-    """Yield the lines of a paper's proposed text."""
     fields = {
         "speaker": speaker,
         "body": step.body,

@@ -1,8 +1,7 @@
 """Who reads and handles letters. No role shows a denouncer: that takes a permit of its own.
 
-A permit is granted to one person, and lets them see the details of writers whose identity is
-secret. `KEEP` is the right to register and handle letters, `GRANT` to give permits, and `REVIEW` to
-read the log of their use.
+`KEEP` is the right to register and handle letters, `GRANT` to give permits, and `REVIEW` to read
+the log of their use.
 """
 
 from datetime import date, timedelta
@@ -26,8 +25,6 @@ _DAY = timedelta(days=1)
 
 
 class _Tenure(NamedTuple):
-    """The days on which somebody holds a post in a unit."""
-
     unit: int
     first_day: date
     last_day: date
@@ -60,7 +57,6 @@ def has_permit(connection: Connection, person: str, day: date | None = None) -> 
 
 
 def _is_continued(ended: _Tenure, held: list[_Tenure]) -> bool:
-    """Return whether a post in the same unit is held on the day after this one ends."""
     next_day = ended.last_day + _DAY
     return any(
         other.unit == ended.unit and other.first_day <= next_day <= other.last_day for other in held
@@ -68,5 +64,4 @@ def _is_continued(ended: _Tenure, held: list[_Tenure]) -> bool:
 
 
 def permit_units(connection: Connection) -> set[int]:
-    """Return the units with whose posts a permit ends."""
     return set(connection.scalars(select(unit.c.id).where(_GIVES_ACCESS)))

@@ -82,5 +82,4 @@ def _erase_scans(tx: Change, files: Sequence[StoredScan]) -> None:
 
 
 def _is_official_record(letter: Letter) -> bool:
-    """Return whether a letter is an official record: it is filed, or has gone to a body."""
     return bool(letter.body) or not awaits_signature(letter)

@@ -1,9 +1,4 @@
-"""Works out how far a letter has really come, given what has become of its steps' papers.
-
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. A paper is void once it is annulled, or
-withdrawn before it got a number. A body is an authority to which the letter is sent.
-"""
+"""Works out how far a letter has really come, given what has become of its steps' papers."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -32,8 +27,6 @@ _FOLLOW_UPS = (Act.SUSPEND, Act.RESUME, Act.HAND_BACK, Act.CLOSE, Act.CORRECT)
 
 
 class StepState(Record, frozen=True):
-    """A step with the state of its paper, if it has one."""
-
     day: date
     act: str
     paper: int | None

@@ -1,8 +1,6 @@
 """The classes of letter, the steps that each may take, and the limits that the steps start.
 
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. A limit is a
-legal time limit. The body is the authority that must settle the letter. The council only passes the
-letter on, monitors the answer, evaluates it and tells the writer.
+The council only passes the letter on, monitors the answer, evaluates it and tells the writer.
 """
 
 from datetime import date
@@ -32,8 +30,6 @@ class Source(StrEnum):
 
 
 class Eligibility(StrEnum):
-    """Whether a letter qualifies for handling, or else why not."""
-
     ELIGIBLE = auto()
     ANONYMOUS = auto()
     UNSIGNED = auto()
@@ -43,15 +39,11 @@ class Eligibility(StrEnum):
 
 
 class Relation(StrEnum):
-    """How a letter relates to the earlier one that it is linked with."""
-
     DUPLICATE = auto()
     REPEAT = auto()
 
 
 class Originals(StrEnum):
-    """Whether the Office holds original documents that the writer sent."""
-
     NONE = auto()
     HELD = auto()
     RETURNED = auto()
@@ -132,7 +124,6 @@ class HasDeadline(Protocol):
 
 
 def awaits_signature(letter: Letter) -> bool:
-    """Return whether a letter came online and still lacks its signature or its writer's name."""
     lacking = Eligibility.UNSIGNED, Eligibility.ANONYMOUS
     return letter.source == Source.ONLINE and letter.eligibility in lacking
 
@@ -145,7 +136,6 @@ def first_eligibility(source: str, name: str | bool) -> Eligibility:
 
 
 def limit_of(kind: str, state: str) -> str | None:
-    """Return the code of the time limit that runs in a state, or None if none does."""
     handling, answer = _LIMITS[Kind(kind)]
     running: dict[str, str] = {
         State.RECEIVED: handling,
@@ -208,7 +198,6 @@ def suggest_next_action(letter: Letter, today: date) -> Act | None:
 
 
 def _usual_outcome(letter: Letter) -> Act:
-    """Return the usual first step for a newly received letter."""
     if letter.eligibility != Eligibility.ELIGIBLE or letter.relation == Relation.DUPLICATE:
         return Act.FILE
     if letter.relation == Relation.REPEAT:

@@ -1,8 +1,4 @@
-"""Stores and sends the scans of letters and the recordings of visits, sealed with their names.
-
-To seal is to encrypt. A protected scan belongs to a writer whose identity is secret: opening it
-needs a permit and a reason, and is logged as a "look".
-"""
+"""Stores and sends the scans of letters and the recordings of visits, sealed with their names."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -56,8 +52,6 @@ class StoredScan(Record, frozen=True):
 
 
 class ListedScan(NamedTuple):
-    """A scan as a page shows it."""
-
     id: int
     name: str  # empty where it may not be shown
     type: str
@@ -101,7 +95,6 @@ def scans_of(
 
 
 def add(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
-    """Attach the uploaded files to the letter or visit in the URL."""
     id = owner.load(request.db, request, KEEP).id
     if not request.uploads or not all(entry.content for entry in request.uploads):
         raise UserError("files.empty")
@@ -146,7 +139,6 @@ def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: st
 def attach(
     tx: Change, settings: Settings, letter: int, content: bytes, name: str, type: str
 ) -> None:
-    """Seal a file and add it to a letter's scans, inside a change that is already open."""
     key = key_of(settings)
     sealed = BytesIO(key.seal(content))
     info = kept.inspect_file(sealed, tx.now)
@@ -168,13 +160,11 @@ def attach(
 def find_by_prefix(
     connection: Connection, settings: Settings, letter: int, prefix: str
 ) -> list[StoredScan]:
-    """Return a letter's scans whose names begin with a prefix."""
     key, rows = key_of(settings), fetch_all(connection, StoredScan, LETTER.files(letter))
     return [scan for scan in rows if _name(key, scan).startswith(prefix)]
 
 
 def has_content(connection: Connection, settings: Settings, letter: int, content: bytes) -> bool:
-    """Return whether one of a letter's scans has exactly this content."""
     key = key_of(settings)
     alike = fetch_all(connection, StoredScan, LETTER.files(letter).filter_by(size=len(content)))
     return any(key.unseal(kept.read_stored_file(settings, scan.file)) == content for scan in alike)
@@ -219,7 +209,6 @@ def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
 
 
 def _list_present(connection: Connection, owner: ScanOwner, id: int) -> list[StoredScan]:
-    """Return the scans of a letter or visit that have not been removed."""
     return fetch_all(connection, StoredScan, owner.files(id).filter_by(removed=False))
 
 

@@ -3,8 +3,7 @@
 To seal a text is to replace it with a placeholder, also in the change log, and keep the original
 encrypted with the writer. Whole texts are replaced, so nothing depends on finding a name in them. A
 letter is queued in `to_seal` when it is moved here from another register, when its class changes,
-or by an upgrade of the software; `seal` then does the work. A protected writer is one whose
-identity is secret, usually because they denounce somebody.
+or by an upgrade of the software; `seal` then does the work.
 """
 
 from collections.abc import Callable
@@ -96,6 +95,5 @@ def seal_notes(tx: Change, settings: Settings, writer: int) -> None:
 
 
 def _was_ordinary(tx: Change, letter: int) -> bool:
-    """Return whether a letter ever had a class that is not protected."""
     past = history(tx.connection, letters, letter)
     return any(revision.after and revision.after["kind"] not in PROTECTED for revision in past)

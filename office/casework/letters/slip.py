@@ -22,7 +22,6 @@ from office.text.privacy.reissues import IdentityCheck, record_reissue
 
 
 def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
-    """Return the paragraphs that give a letter's lookup code and where to use it."""
     t, settings = partial(text, request.user.language), request.site.auth.settings
     code = current_code(request.db, settings, letter)
     return (
@@ -32,7 +31,6 @@ def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:
 
 
 def page(request: PageRequest) -> Response:
-    """Send the slip as a PDF."""
     letter = store.get_requested_letter(request.db, request, KEEP)
     t = partial(text, request.user.language)
     paper = Official(
@@ -49,7 +47,6 @@ def page(request: PageRequest) -> Response:
 
 
 def reissue(request: PageRequest) -> Response:
-    """Replace a letter's lookup code with a new one, after the clerk has confirmed it."""
     letter = store.get_requested_letter(request.db, request, KEEP)
     day = format_value(letter.received)
     return confirm_action(

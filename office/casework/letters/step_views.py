@@ -1,9 +1,4 @@
-"""Shows the form of a step, takes the step, and undoes it.
-
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its act is
-its type, and its paper is the document that the Office sends for it. The body is the authority that
-must settle the letter.
-"""
+"""Shows the form of a step, takes the step, and undoes it."""
 
 from functools import partial
 from typing import Any
@@ -46,7 +41,6 @@ NEEDS_REMARK = (Act.GUIDE, Act.RETURN, Act.FILE, Act.ANSWER, Act.OBJECT, Act.TEL
 
 
 def step(request: PageRequest) -> Response:
-    """Show the form of the step that the URL names, or take that step."""
     if saved_id := save_form(request, partial(_form, request), partial(_take, request)):
         return request.redirect(f"{PATH}/{saved_id}?done={submission_key(request)}")
     letter = store.get_requested_letter(request.db, request, KEEP)
@@ -80,7 +74,6 @@ def _is_earlier(request: PageRequest) -> bool:
 
 
 def _form(request: PageRequest, connection: Connection) -> StepForm:
-    """Return the form with the fields and days that the chosen step allows."""
     letter, action = store.get_requested_letter(connection, request, KEEP), _act(request)
     state_after(letter, action)
     if request.form and request.form.get("from") != letter.state:
@@ -117,7 +110,6 @@ def _form(request: PageRequest, connection: Connection) -> StepForm:
 
 
 def _defaults(connection: Connection, letter: Letter, action: Act) -> dict[str, Any]:
-    """Return a step's prefilled values: the last signer, the body and the answer to pass on."""
     latest = select(steps).order_by(steps.c.id.desc()).limit(1)
     as_host = text(LANGUAGES[0], "reception.capacity")  # who signs for one day of reception only
     in_this_workspace = steps.c.letter.in_(select(letters.c.id).where(in_workspace(letters)))
@@ -133,7 +125,6 @@ def _defaults(connection: Connection, letter: Letter, action: Act) -> dict[str, 
 
 
 def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
-    """Mask the writer in a valid form, take its step, and return the letter's id."""
     letter = store.get_requested_letter(tx.connection, request, KEEP)
     scrub = partial(Identities(tx.connection, request.site.auth.settings).scrub, tx, letter.writer)
     values: dict[str, Any] = form.data
@@ -151,8 +142,6 @@ def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo the user's step, if it is still the letter's last one."""
-
     def work(tx: Change) -> int:
         letter = store.get_requested_letter(tx.connection, request, KEEP).id
         step_ids = tx.connection.scalars(select(steps.c.id).filter_by(letter=letter)).all()

@@ -1,9 +1,4 @@
-"""Adds, changes and loads letters.
-
-A writer, the citizen who sent a letter, is stored encrypted ("sealed"). A protected writer is one
-whose identity is secret, usually because they denounce somebody. A limit is a legal time limit,
-stored in a letter's `due` columns.
-"""
+"""Adds, changes and loads letters."""
 
 from datetime import date
 from functools import partial
@@ -119,7 +114,6 @@ def protect_family(connection: Connection, identities: Identities, letter: int) 
 
 
 def get_letter(connection: Connection, letter: int) -> Letter:
-    """Return the letter with this id, or raise NotFound."""
     return get_or_404(connection, Letter, letter)
 
 
@@ -128,17 +122,14 @@ def list_letters(connection: Connection, *conditions: ColumnElement[bool]) -> li
 
 
 def find_by_step(connection: Connection, *conditions: ColumnElement[bool]) -> Letter | None:
-    """Return the letter that has a step which meets the conditions."""
     return fetch_first(connection, Letter, select(letters).join(steps).where(*conditions))
 
 
 def get_requested_letter(connection: Connection, request: PageRequest, action: Policy) -> Letter:
-    """Return the letter whose id is in the URL, or raise NotFound if the user lacks the right."""
     return require(actor_of(request), action, get_letter(connection, parse_id(request.path["id"])))
 
 
 def amend(tx: Change, letter: int, /, **values: Any) -> None:
-    """Update a letter's columns, and recompute those that are derived from them."""
     updated = get_letter(tx.connection, letter).as_dict() | values
     tx.update(letters, letter, **values, **_derived(updated))
 
@@ -160,7 +151,6 @@ def stated_limit(start: date, due: date) -> Values:
 
 
 def due_of(matter: Letter | Visit) -> Due | None:
-    """Return the running deadline with the rule that set it, or None if there is none."""
     if not matter.due:
         return None
     # A due date is always stored together with its rule.
@@ -170,5 +160,4 @@ def due_of(matter: Letter | Visit) -> Due | None:
 
 
 def _derived(row: Values) -> dict[str, str]:
-    """Return the columns that are computed from the others: search and sort keys, and `crowd`."""
     return derived_values(letters, row) | {"crowd": "yes" if row["people"] >= CROWD else "no"}

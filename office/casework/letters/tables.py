@@ -1,10 +1,7 @@
 """The tables of letters, their steps and their writers, whose details are sealed.
 
-A writer is the citizen who sent a letter. To seal is to encrypt. A protected writer is one whose
-identity is secret, usually because they denounce somebody. A step is one recorded action on a
-citizen's letter, such as a transfer or a reminder. The body is the authority that must settle the
-letter. A moved report is feedback from the portal that became a letter. "Not logged" means that a
-table's changes are kept out of the office's change log.
+A moved report is feedback from the portal that became a letter. "Not logged" means that a table's
+changes are kept out of the office's change log.
 """
 
 from datetime import date
@@ -55,8 +52,6 @@ writers = Table(
 
 
 class LetterWriter(Record, frozen=True):
-    """The writer of a letter, whose details are sealed."""
-
     stored_in = writers
 
     id: int
@@ -113,8 +108,6 @@ letters = Table(
 
 
 class Letter(Record, frozen=True):
-    """A citizen's complaint, denunciation or other letter."""
-
     stored_in = letters
 
     id: int
@@ -168,8 +161,6 @@ steps = Table(
 
 
 class LetterStep(Record, frozen=True):
-    """One step in the handling of a letter."""
-
     stored_in = steps
 
     id: int
@@ -225,8 +216,6 @@ statements = Table(
 
 
 class Statement(Record, frozen=True):
-    """The sealed words of one reporter whose report became a letter."""
-
     stored_in = statements
 
     id: int
@@ -255,8 +244,6 @@ permits = Table(
 
 
 class Permit(Record, frozen=True):
-    """A person's permit to see protected writers."""
-
     stored_in = permits
 
     id: str
@@ -279,8 +266,6 @@ looks = Table(
 
 
 class Look(Record, frozen=True):
-    """A logged look at the details of a protected writer."""
-
     stored_in = looks
 
     id: int

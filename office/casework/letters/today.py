@@ -1,9 +1,4 @@
-"""The office's to-dos for letters, and the search for letters.
-
-The body is the authority that must settle the letter. The backlog is the letters that were already
-overdue when imported, and have had no step since. A neutral summary is one that staff write so that
-it does not reveal a denouncer.
-"""
+"""The office's to-dos for letters, and the search for letters."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -56,12 +51,10 @@ def _waiting_by_state(request: PageRequest) -> list[tuple[str, int, date]]:
 
 
 def waiting(request: PageRequest) -> int:
-    """Count the letters that wait for the office, for the badge in the menu."""
     return sum(count for _, count, _ in _waiting_by_state(request))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos: imports, waiting letters by state, and missing neutral summaries."""
     t = partial(text, request.user.language)
     yield from IMPORTER.today(request)
     groups = _waiting_by_state(request)
@@ -83,14 +76,12 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _open_with(summary: str) -> Select[int]:
-    """Select the ids of the open letters that have exactly this summary."""
     is_open = letters.c.state.in_((*WITH_OFFICE, State.MONITORING))
     query = select(letters.c.id).filter_by(summary=summary)
     return query.where(is_open, in_workspace(letters))
 
 
 def _without_summary(request: PageRequest) -> list[int]:
-    """Return the ids of the sealed letters that still need a neutral summary."""
     if not may(actor_of(request), KEEP, None):
         return []
     return sorted(request.db.scalars(_open_with(placeholder())))
@@ -101,7 +92,6 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 
 
 def hit_of(letter: Letter) -> Hit:
-    """Return the search hit of a letter."""
     title = text(LANGUAGES[0], "letters.called", code=letter.code)
     return Hit(
         title,

@@ -1,9 +1,6 @@
 """Masks or replaces the texts in every row that refers to a writer, in whichever module.
 
-A writer is the citizen behind a letter or a visit. To mask is to replace a person's name and
-details in a text with a placeholder. A row's past is its earlier versions in the change log. A
-paper is an outgoing document about a letter: the program proposes its lines, and staff may type
-others.
+A row's past is its earlier versions in the change log.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -160,19 +157,16 @@ def replace_texts(
 
 
 def sealed_note() -> str:
-    """Return the text that stands in place of a sealed remark."""
     return text(LANGUAGES[0], "letters.sealed_note")
 
 
 def _rows_and_steps(connection: Connection, writer: int) -> list[tuple[Table, RowMapping]]:
-    """Return the rows that refer to a writer, and the steps of their letters."""
     query = select(steps).join(letters).where(letters.c.writer == writer)
     taken = connection.execute(query).mappings().all()
     return [*_rows_of(connection, writer), *((steps, step) for step in taken)]
 
 
 def _paper_rows(connection: Connection, which: ColumnElement[bool]) -> list[tuple[Table, int]]:
-    """Return the entries that some letters have in the outgoing register, and their deliveries."""
     query = select(steps.c.paper).join(letters).where(which, steps.c.paper.is_not(None))
     ids = connection.scalars(query).all()
     sent = connection.scalars(select(deliveries.c.id).where(deliveries.c.outgoing.in_(ids)))
@@ -180,7 +174,6 @@ def _paper_rows(connection: Connection, which: ColumnElement[bool]) -> list[tupl
 
 
 def _rows_of(connection: Connection, writer: int) -> Iterator[tuple[Table, RowMapping]]:
-    """Yield the rows of all tables whose column `writer` refers to a writer, except the looks."""
     for table in load_metadata().tables.values():
         for key in table.foreign_keys:
             if key.references(writers) and key.parent.name == "writer" and table is not looks:

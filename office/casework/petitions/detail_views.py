@@ -1,7 +1,6 @@
 """The page of one petition.
 
-A body is an agency that answers petitions. The template calls the petition whose progress it shows
-`fate`, and the linked petitions `kin`.
+The template calls the petition whose progress it shows `fate`, and the linked petitions `kin`.
 """
 
 from sqlalchemy import Connection, select
@@ -71,7 +70,6 @@ def petition_page(request: PageRequest) -> Response:
 
 
 def enclose(request: PageRequest) -> Response:
-    """Let the petition's body open the file that the form names, or no longer."""
     file, enclosed = parse_id(request.form.get("file", "")), request.form.get("act") == "enclose"
     with change(request.site.office, request.acting_user, request.now) as tx:
         petition = get_petition(tx.connection, request, KEEP)
@@ -80,7 +78,6 @@ def enclose(request: PageRequest) -> Response:
 
 
 def _may_take(request: PageRequest, petition: Petition, step: Step | None) -> bool:
-    """Return whether the user may take the petition's next step."""
     name = step.name if step else ""
     action = {"evaluate": EVALUATE, "disputed": EVALUATE, "follow": READ}.get(name, KEEP)
     return may(actor_of(request), action, petition)

@@ -1,8 +1,7 @@
 """Turns the names of a place, a body and a field into a petition's columns.
 
-The place is the voters' commune. A body is an agency that answers petitions. A field is a policy
-area, such as transport. A unit is an entry in the office's list of organizations, and a key is a
-name normalized for comparison.
+A unit is an entry in the office's list of organizations, and a key is a name normalized for
+comparison.
 """
 
 import re
@@ -53,7 +52,6 @@ class Directory:
         self.fields = {normalize_text(subject.name): subject for subject in subjects(connection)}
 
     def place(self, raw_value: str, day: date, district: str = "") -> Values:
-        """Return the columns `commune`, `place` and `district` for a place's name on a day."""
         commune = self.places.find(raw_value, day, district)
         place = commune.title if commune else raw_value
         return {"commune": commune and commune.id, "place": place, "district": district}
@@ -81,7 +79,6 @@ class Directory:
         return matches[0] if raw_value and len(matches) == 1 else raw_value
 
     def field(self, raw_value: str) -> Values:
-        """Return the columns for a field's name and for the committee that supervises it."""
         subject = self.fields.get(normalize_text(raw_value))
         committee = None
         if subject:
@@ -142,7 +139,6 @@ def spelled_out(key: str, known: Iterable[str]) -> str:
 
 
 def _with_province(key: str, province: str) -> list[str]:
-    """Return the keys that a body would have with the province's name added."""
     levels = (" tinh", " thanh pho")
     if key.startswith("so "):
         return [key + level + province for level in levels]

@@ -44,7 +44,6 @@ class SentElsewhereForm(PetitionForm):
 
 
 def form_page(request: PageRequest) -> Response:
-    """Show the form, with its errors if it was submitted."""
     petition = get_petition(request.db, request, KEEP)
     form = _form(request, petition)
     if request.form:
@@ -53,8 +52,6 @@ def form_page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Save a corrected petition, or show the form again."""
-
     def work(tx: Change) -> int | None:
         petition = get_petition(tx.connection, request, KEEP)
         form = _form(request, petition)
@@ -75,7 +72,6 @@ def save(request: PageRequest) -> Response:
 
 
 def _form(request: PageRequest, petition: Petition) -> Form:
-    """Build the form that suits this petition, filled with its values."""
     sent_without_letter = petition.state in (*WITH_BODY, *HAS_ANSWER) and not petition.transfer
     imported = sent_without_letter and petition.source in (Source.FILE, Source.ARCHIVE)
     return (SentElsewhereForm if imported else PetitionForm)(

@@ -13,14 +13,11 @@ from office.kit.files.tables import StoredAttachment, attachments
 
 
 class MatterFile(StoredAttachment, frozen=True):
-    """A file with the code of the petition that has it, and whether the body may open it."""
-
     code: str
     is_enclosed: bool
 
 
 def list_files(connection: Connection, petition: Petition) -> list[MatterFile]:
-    """Return the files of a petition, of those merged into it, and of their originals."""
     own = (petitions.c.id == petition.id) | (petitions.c.merged_into == petition.id)
     family = select(*petitions.c["id", "parent", "code"]).where(own).cte(recursive=True)
     parents = select(*petitions.c["id", "parent", "code"]).where(petitions.c.id == family.c.parent)
@@ -35,12 +32,10 @@ def list_files(connection: Connection, petition: Petition) -> list[MatterFile]:
 
 
 def list_enclosed(connection: Connection, petition: Petition) -> list[MatterFile]:
-    """Return the files that a petition's body may open."""
     return [file for file in list_files(connection, petition) if file.is_enclosed]
 
 
 def choose(tx: Change, petition: Petition, attachment: int, *, enclosed: bool) -> None:
-    """Let the body open one of a petition's files, or no longer."""
     files = {file.id: file for file in list_files(tx.connection, petition)}
     if attachment not in files:
         raise NotFound

@@ -1,8 +1,4 @@
-"""Builds the links from a report's counts to the list of petitions, and defines "on time".
-
-A petition is counted unless it was merged, split or moved to the register of letters. A part is a
-petition that was made by splitting another.
-"""
+"""Builds the links from a report's counts to the list of petitions, and defines "on time"."""
 
 from collections.abc import Sequence
 from datetime import date

@@ -23,12 +23,10 @@ from office.kit.rights import Actor, actor_of, permitted, require
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
-    """Match the petitions that the user may read."""
     return permitted(actor_of(request), READ, petitions)
 
 
 def list_page(request: PageRequest) -> Response:
-    """Show the list of petitions, with recent jobs and unfinished imports."""
     today = localtime(request.now).date()
     # Jobs first: one that ends meanwhile must not be called done above the old rows.
     jobs = recent_jobs(request.db, request, JOBS)
@@ -45,12 +43,10 @@ def list_page(request: PageRequest) -> Response:
 
 
 def save_view(request: PageRequest) -> Response:
-    """Save or delete one of the user's named filters."""
     return update_saved_views(request, LISTING)
 
 
 def export(request: PageRequest) -> Response:
-    """Start a job that exports the filtered list."""
     listing = replace(LISTING, today=localtime(request.now).date())
     return replace(EXPORTER, listing=listing).start(request)
 
@@ -74,7 +70,6 @@ def act(request: PageRequest) -> Response:
 
 
 def _ticked_ids(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
-    """Return the ids of the ticked petitions that the user may edit and that meet `fit`."""
     listing = replace(LISTING, today=localtime(request.now).date())
     return chosen_ids(
         request.db, request, listing, permitted(actor_of(request), KEEP, petitions) & fit

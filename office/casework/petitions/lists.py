@@ -1,8 +1,4 @@
-"""What the list of petitions shows and filters by.
-
-A round is the series of meetings with voters before or after one session. A petition is counted
-unless it was merged, split or moved to the register of letters.
-"""
+"""What the list of petitions shows and filters by."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

@@ -15,8 +15,6 @@ from office.kit.forms import Form, LongTextField, TextField
 
 
 class OnlinePetitionForm(Form):
-    """The form in which a clerk edits a citizen's words before they reach the change log."""
-
     text = LongTextField("petitions.text", required=True, longest=6000)
     place = TextField("petitions.place", longest=300)
     round = TextField("petitions.round", longest=300)
@@ -30,7 +28,6 @@ class OnlinePetitionForm(Form):
 
     @property
     def texts(self) -> list[str]:
-        """The texts that are checked for personal data."""
         return [self.text.data, self.place.data]
 
 

@@ -14,7 +14,6 @@ from office.text.privacy.forms import ScreenedForm
 
 
 def unchecked(texts: Iterable[str], known: str = "") -> list[str]:
-    """Return the texts that have a flagged part which `known` lacks."""
     return [
         text
         for text in texts
@@ -23,7 +22,6 @@ def unchecked(texts: Iterable[str], known: str = "") -> list[str]:
 
 
 def require_checked(texts: Iterable[str], sent: Mapping[str, str], known: str = "") -> None:
-    """Raise UserError unless the submitted form confirms the texts' new flagged parts."""
     if not is_confirmed(unchecked(texts, known), sent):
         raise UserError("privacy.unconfirmed")
 

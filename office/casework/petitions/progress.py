@@ -26,8 +26,6 @@ _STEPS: dict[str, tuple[str, str]] = {
 
 
 class Stage(NamedTuple):
-    """One stage on a petition's progress bar."""
-
     name: str
     standing: str  # done, now, or nothing for what is to come
     day: date | None
@@ -61,7 +59,6 @@ def stages_of(petition: Petition) -> list[Stage]:
 
 
 def next_step_of(petition: Petition) -> Step | None:
-    """Return the step that a petition waits for, or None if nothing is left to do."""
     if petition.state == State.EVALUATED:
         return _after_evaluation(petition)
     if petition.state not in _STEPS:
@@ -71,7 +68,6 @@ def next_step_of(petition: Petition) -> Step | None:
 
 
 def _after_evaluation(petition: Petition) -> Step | None:
-    """Return the next step of an evaluated petition, if it has one."""
     if petition.confirmation == Confirmation.NOT_DONE:
         return Step("disputed", f"{petition.id}/evaluate", waits=False)
     if petition.confirmation == Confirmation.DONE or petition.result == Result.EXPLAINED:

@@ -48,5 +48,4 @@ def rewrite_quotes(
 
 
 def _word_pairs(words: str) -> set[tuple[str, str]]:
-    """Return each pair of neighbouring words, in lower case."""
     return set(pairwise(re.findall(r"\w+", words.casefold())))

@@ -1,7 +1,4 @@
-"""A petition's states and results. The state says where it is, the result what came of it.
-
-A body is an agency that answers petitions. A level says which tier of government is competent.
-"""
+"""A petition's states and results. The state says where it is, the result what came of it."""
 
 import re
 from datetime import date
@@ -77,7 +74,6 @@ _NEXT = {
 
 
 def check_step(now: str, then: State) -> None:
-    """Raise UserError unless a petition may go from the state `now` to `then`."""
     if then not in _NEXT[State(now)]:
         raise UserError("petitions.moved_on")
 
@@ -88,12 +84,10 @@ def code_of(number: int) -> str:
 
 
 def days_late(state: str, due: date | None, today: date) -> int:
-    """Return by how many days a body's answer is overdue, or 0 if it is not."""
     return max(0, (today - due).days) if due and state in WITH_BODY else 0
 
 
 def deadline_code(level: str) -> str:
-    """Return the code of the deadline rule for answers at this level."""
     return "petition_central" if level == Level.CENTRAL else "petition_local"
 
 

@@ -20,7 +20,6 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 
 def _hit(row: Row[Any]) -> Hit:
-    """Describe a petition as a search result."""
     petition = Petition.from_row(row)
     text = joined(petition.text, petition.reference, petition.body, petition.field, petition.round)
     return Hit(

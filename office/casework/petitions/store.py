@@ -1,10 +1,4 @@
-"""The one way to add, change and read a petition.
-
-A body is an agency that answers petitions. A petition is counted unless it was merged, split or
-moved to the register of letters. An archived petition was imported long after it was sent, and
-nobody is chased for it. A workspace holds the work of either the council or the National Assembly
-delegation.
-"""
+"""The one way to add, change and read a petition."""
 
 from datetime import date
 from typing import Any
@@ -61,7 +55,6 @@ def load_petition(connection: Connection, petition: int) -> Petition:
 
 
 def amend(tx: Change, petition: int, /, **values: Any) -> None:
-    """Update a petition's columns, and the columns derived from them."""
     row = load_petition(tx.connection, petition)
     tx.update(petitions, petition, **values, **derived_values(petitions, row.as_dict() | values))
 
@@ -79,7 +72,6 @@ def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
 
 
 def sent_to(actor: Actor) -> ColumnElement[bool]:
-    """Match the petitions that the actor's body has been sent."""
     return permitted(actor, ANSWER, petitions) & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 
 
@@ -96,7 +88,6 @@ def late_by(petition: Petition, today: date) -> int:
 
 
 def get_petition(connection: Connection, request: PageRequest, action: Policy) -> Petition:
-    """Return the petition that the URL names, or raise NotFound if the user lacks the right."""
     row = load_petition(connection, parse_id(request.path["id"]))
     require(actor_of(request), action, row)
     return row
@@ -115,5 +106,4 @@ def list_petitions(connection: Connection, *conditions: ColumnElement[bool]) -> 
 
 
 def find_transfer_paper(connection: Connection, petition: Petition) -> OutgoingPaper | None:
-    """Return the letter with which a petition was sent to its body, if there is one."""
     return fetch_first(connection, OutgoingPaper, select(outgoing).filter_by(id=petition.transfer))

@@ -3,9 +3,6 @@
 A petition carries its place, never a voter's name. Place, body and committee are stored under the
 names they had at the time, and reports group by those names. The key beside each name gives rights.
 It is empty if the name is not a known commune or unit.
-
-The place is the voters' commune, and the body is the agency that must answer. A field is a policy
-area, such as transport. A round is the series of meetings with voters before or after one session.
 """
 
 from datetime import date
@@ -48,8 +45,6 @@ meetings = Table(
 
 
 class VoterMeeting(Record, frozen=True):
-    """A meeting of delegates with voters."""
-
     stored_in = meetings
 
     id: int
@@ -129,8 +124,6 @@ petitions = Table(
 
 
 class Petition(Record, frozen=True):
-    """A voter's petition."""
-
     stored_in = petitions
 
     id: int
@@ -192,8 +185,6 @@ answers = Table(
 
 
 class PetitionAnswer(Record, frozen=True):
-    """A body's answer to a petition."""
-
     stored_in = answers
 
     id: int

@@ -16,7 +16,6 @@ from office.kit.today import Todo
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos for unfinished imports and for overdue petitions without reminders."""
     yield from IMPORTER.today(request)
     if not may(actor_of(request), KEEP, None):
         return

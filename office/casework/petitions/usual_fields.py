@@ -32,7 +32,6 @@ class PolicyField(Struct, frozen=True):
 
 
 def usual_fields() -> list[dict[str, str]]:
-    """Return the built-in fields with the committees and bodies of the council's level."""
     return [{name: for_level(value) for name, value in line.items()} for line in _read_fields()]
 
 

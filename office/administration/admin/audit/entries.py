@@ -1,7 +1,7 @@
 """Turns the two sources of the audit log into one kind of entry, `LogEntry`.
 
 One source is the hub's audit table. The other is the office's change log, of which only the tables
-in `TRACKED` count. An entry's subject is the person or thing that was acted on.
+in `TRACKED` count.
 """
 
 import json
@@ -134,8 +134,6 @@ class FieldChange(Struct, frozen=True):
 
 
 class LogEntry(Struct, frozen=True, kw_only=True):
-    """One entry of the log: `actor` did `action` to `subject`."""
-
     place: Position
     actor: str
     address: str
@@ -159,7 +157,6 @@ class LogEntry(Struct, frozen=True, kw_only=True):
 
 
 def from_audit_row(row: AuditRow) -> LogEntry:
-    """Turn a row of the audit table into an entry of the log."""
     action, details = row.act, json.loads(row.detail)
     if action == AuditAction.ADMINISTERED and details.get("what") == "admin.setting_changed":
         action = AuditAction.SETTINGS_CHANGED

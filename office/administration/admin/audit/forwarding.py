@@ -1,8 +1,7 @@
 """Send new entries to the collector, in a job. The log itself is the queue.
 
-A collector is the outside syslog server that receives a copy of the audit log. A cursor records how
-far it has received the log's two sources: the audit table in the `live` database, and the change
-log in the `office` one.
+A cursor records how far it has received the log's two sources: the audit table in the `live`
+database, and the change log in the `office` one.
 """
 
 from contextlib import suppress
@@ -43,8 +42,6 @@ LONGEST_COMMIT = MINUTE
 
 
 class Cursor(Struct, frozen=True):
-    """The last audit row and the last change that a collector has."""
-
     audit_number: int = 0
     audit_at: int = 0
     change: int = 0
@@ -70,7 +67,6 @@ def forwarding_state(live: Engine, office: Engine, settings: Settings, now: int)
 
 
 def _forward(job: Job) -> None:
-    """Send the new entries to the collector, if one is set up."""
     settings = job.settings
     if not settings.syslog_host:
         return
@@ -99,7 +95,6 @@ def _send_batches(job: Job, live: Engine) -> None:
 
 
 def send_entries(settings: Settings, live: Engine, entries: list[LogEntry]) -> None:
-    """Deliver entries to the collector, or raise `ServiceError`."""
     host, names = syslog.sender_name(settings), AccountNames(live)
     messages = [
         message

@@ -1,8 +1,4 @@
-"""Find what people and units were called when an entry was made, from the logged renamings.
-
-A place is an entry's position in the log. The log merges the hub's audit table, in the live
-database, with the office's changes to certain tracked tables.
-"""
+"""Find what people and units were called when an entry was made, from the logged renamings."""
 
 import json
 from collections import ChainMap
@@ -58,7 +54,6 @@ class AccountNames:
 
 
 def sheet_holder_name(actor: str, language: str) -> str | None:
-    """Return the name of an actor who is known only by a recovery sheet, or else None."""
     if not actor.startswith(SHEET_HOLDER):
         return None
     return text(language, "audit.sheet_holder", number=actor.removeprefix(SHEET_HOLDER))

@@ -1,8 +1,4 @@
-"""Read the audit log from both databases, newest first.
-
-A place is an entry's position in the log. The log merges the hub's audit table, in the live
-database, with the office's changes to certain tracked tables.
-"""
+"""Read the audit log from both databases, newest first."""
 
 from collections.abc import Collection, Iterator
 from heapq import merge
@@ -50,7 +46,6 @@ def read_log(live: Engine, office: Engine | None, wanted: LogFilter) -> Iterator
 
 
 def find_position(live: Engine, office: Engine | None, entry_id: str) -> Position | None:
-    """Return the place of the entry with this id, or None if there is none."""
     raw_number, is_change, raw_position = entry_id.partition(".")
     if not (number := parse_id(raw_number)):
         return None
@@ -67,7 +62,6 @@ def find_position(live: Engine, office: Engine | None, entry_id: str) -> Positio
 
 
 def changed_entries(office: Engine, query: Select[Any]) -> list[LogEntry]:
-    """Return the entries for the rows that a query on `CHANGED_ROWS` selects."""
     with office.connect() as connection:
         rows = fetch_all(connection, AttributedRow, query)
     entries = list(filter(None, map(from_changed_row, rows)))
@@ -83,7 +77,6 @@ def changed_entries(office: Engine, query: Select[Any]) -> list[LogEntry]:
 
 
 def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
-    """Yield the matching entries of the audit table, newest first, reading them in batches."""
     query = AUDIT_ROWS.where(*wanted.period.conditions(audit.c.at))
     if wanted.person:
         named = audit.c.detail.contains(f':"{wanted.person}"', autoescape=True)

@@ -41,7 +41,6 @@ class LogReport:
         self._filters = {name: value for name, value in typed.items() if value}
 
     def page_values(self, path: str) -> dict[str, object]:
-        """Return what the template of the page at `path` shows."""
         error = None
         try:
             lines = list(islice(self._lines(), PAGE_SIZE + 1))
@@ -75,7 +74,6 @@ class LogReport:
         )
 
     def _lines(self) -> Iterator[Line]:
-        """Return the lines that match the filters, newest first."""
         filters = self._filters
         wanted = LogFilter(
             person=filters.get("person", ""),
@@ -93,7 +91,6 @@ class LogReport:
         )
 
     def _actions(self, choice: str) -> list[str]:
-        """Return the actions that a choice in the filter stands for: one, or a whole category."""
         if choice not in GROUPS:
             return [choice]
         return [
@@ -103,7 +100,6 @@ class LogReport:
         ]
 
     def _action_choices(self) -> dict[str, list[tuple[str, str]]]:
-        """Return the actions and their labels, by category."""
         return {
             category: sorted(
                 ((action, self._wording.action(action)) for action in self._actions(category)),

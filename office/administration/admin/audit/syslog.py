@@ -1,7 +1,4 @@
-"""Write entries as syslog messages (RFC 5424), and deliver them over TLS (RFC 5425).
-
-The entries are those of the audit log, and the collector is the server that receives them.
-"""
+"""Write entries as syslog messages (RFC 5424), and deliver them over TLS (RFC 5425)."""
 
 import fcntl
 import json
@@ -77,7 +74,6 @@ def deliver(settings: Settings, messages: Iterable[bytes]) -> None:
 
 
 def _context(settings: Settings) -> ssl.SSLContext:
-    """Return the TLS context, with the client certificate if one is set."""
     context = tls_context()
     if settings.syslog_client_certificate:
         try:  # without a password, OpenSSL would ask the terminal for one
@@ -121,7 +117,6 @@ def _unacknowledged_bytes(connection: socket.socket) -> int:
 def _message(
     entry: LogEntry, host: str, names: Mapping[str, str], changes: list[FieldChange]
 ) -> bytes:
-    """Build one syslog message: a header, and the entry with these changes as JSON."""
     action = f"{entry.action}.{entry.operation}" if entry.operation else entry.action
     time = localtime(entry.place.at).replace(microsecond=entry.place.at % SECOND).isoformat()
     header = f"<{FACILITY * 8 + entry.severity}>1 {time} {host} {APP_NAME} - {action[:32]} - "
@@ -143,7 +138,6 @@ def _message(
 
 
 def _shorten(value: Value) -> Value:
-    """Cut a long text so that it fits into a message, ending it with an ellipsis."""
     if not isinstance(value, str):
         return value
     kept = value[:MAX_VALUE_LENGTH]

@@ -44,12 +44,10 @@ class TrackedTable(Struct, frozen=True):
 
 
 def _right(subject: str, *columns: str, context: tuple[str, ...] = ()) -> TrackedTable:
-    """Describe a table whose changes are logged as changes of accounts and rights."""
     return TrackedTable(Category.ACCOUNT, subject, columns, context)
 
 
 def _setting(subject: str, *columns: str, context: tuple[str, ...] = ()) -> TrackedTable:
-    """Describe a table whose changes are logged as changes of configuration."""
     return TrackedTable(Category.CONFIGURATION, subject, columns, context)
 
 

@@ -1,7 +1,4 @@
-"""Put the audit log's entries into words, for the page and the export.
-
-A place is an entry's position in the log, and its subject is the person or thing acted on.
-"""
+"""Put the audit log's entries into words, for the page and the export."""
 
 import re
 
@@ -53,12 +50,10 @@ class Wording:
         self._holders = ColumnHistory(office, post, "person")
 
     def action(self, name: str) -> str:
-        """Return the label of an action or of a tracked table."""
         key = f"audit.table_{name}" if name in TRACKED else f"doors.act_{name}"
         return self._texts.get(key, name)
 
     def line(self, entry: LogEntry) -> Line:
-        """Return an entry with all its parts translated and its people named."""
         details = dict(entry.details)
         what = self.action(entry.action)
         if entry.operation:
@@ -81,7 +76,6 @@ class Wording:
         )
 
     def _name(self, place: Position, person: str) -> str:
-        """Return an actor's or subject's name as it was at a place in the log."""
         if person == HUB_ACTOR:
             return self._texts["audit.hub"]
         return sheet_holder_name(person, self._language) or self._names.at(place).get(
@@ -94,7 +88,6 @@ class Wording:
         return f"{label} ({name})" if label else self._label(name)
 
     def _label(self, name: str) -> str:
-        """Translate a catalogue key, or the name of a column, setting, rule or citation."""
         kind, _, rest = name.partition(":")
         if kind in ("rule", "citation") and rest:
             return text(self._language, f"audit.{kind}", name=self._label(rest))
@@ -102,7 +95,6 @@ class Wording:
         return next((self._texts[key] for key in keys if key in self._texts), name)
 
     def _detail(self, entry: LogEntry, name: str, value: Value) -> str:
-        """Format one of an entry's details with its label."""
         if entry.operation:
             return f"{self._label(name)}: {self._value(entry.place, name, value)}"
         if name == "reason":  # a refusal's values are not logged
@@ -110,7 +102,6 @@ class Wording:
         return format_audit_detail(self._language, name, value)
 
     def _change(self, place: Position, setting: str, change: FieldChange) -> str:
-        """Format a changed field with its values before and after."""
         before, after = (
             self._value(place, change.field, value) for value in (change.before, change.after)
         )
@@ -121,7 +112,6 @@ class Wording:
         return text(self._language, "audit.change", field=field, before=before, after=after)
 
     def _value(self, place: Position, field: str, value: Value) -> str:
-        """Format a field's value: a choice by its label, a person by name, a date as d/m/y."""
         if value is None or value == "":
             return "–"
         if isinstance(value, bool) or value in ("true", "false"):
@@ -151,7 +141,6 @@ class Wording:
         return day.expand(r"\3/\2/\1") if day else value
 
     def _number(self, place: Position, field: str, value: int) -> str:
-        """Format a number, which may be the id of a unit or post, or a time."""
         if field in _UNITS:
             return self._units.at(value, place)
         if field == "post":

@@ -1,8 +1,4 @@
-"""Let a restore go on without the stored files that are damaged in its backup, and name them.
-
-A staged office is the backup's office database, unpacked into a temporary folder. Stored files are
-known by their digests. A rendition is the record of a file uploaded for a document.
-"""
+"""Let a restore go on without the stored files that are damaged in its backup, and name them."""
 
 from contextlib import suppress
 from pathlib import Path
@@ -29,8 +25,6 @@ _NAMING_COLUMNS = ("title", "subject", "name")
 
 
 class Damage(NamedTuple):
-    """The names of the files and parts that are damaged in a backup."""
-
     all: list[str]
     new: list[str]  # the office had it intact when the backup was made
 
@@ -62,7 +56,6 @@ def verify_for_restore(backup: Path, staged: Path) -> tuple[VerifiedOffice, Dama
 
 
 def _describe(office: VerifiedOffice, staged: Path, digest: str) -> str:
-    """Return a file's digest, with the name by which a clerk knows it."""
     if digest in office.names:
         return office.describe(digest)
     with read_only_engine(staged, name=OFFICE_FILE).connect() as connection:
@@ -91,7 +84,6 @@ def _find_title(connection: Connection, digest: str) -> str:
 
 
 def _document_title(connection: Connection, rendition: int) -> str:
-    """Return the title of an upload's document, and the uploaded file's name."""
     title = select(_DOCUMENTS.c.title).where(
         _DOCUMENTS.c.id == _VERSIONS.c.document, _VERSIONS.c.rendition == rendition
     )

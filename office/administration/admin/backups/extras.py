@@ -2,9 +2,7 @@
 
 The backups of a folder share these files, named by digest. Each has its own list of them.
 
-The record is the database of the sessions. A move is a backup for moving to another machine, which
-also holds the recordings. A restore first stages the files, copying them into a temporary folder,
-and then installs them.
+A move is a backup for moving to another machine, which also holds the recordings.
 """
 
 import errno
@@ -33,8 +31,6 @@ RESERVED_BYTES = 1 << 20  # for the sidecar files written after a backup is veri
 
 
 class Extra(Struct, frozen=True):
-    """An entry in a backup's list of extras."""
-
     name: str  # begins with one of the `_places`
     digest: Annotated[str, Meta(pattern=r"^([0-9a-f]{64})?\Z")]  # empty if it was left out
     size: Annotated[int, Meta(ge=0)]
@@ -193,7 +189,6 @@ def find_missing(backup: Path, original: Path) -> list[str]:
 
 
 def has_list(backup: Path) -> bool:
-    """Return whether any list of extras goes with a backup."""
     recordings = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
     return recordings.is_file() or latest_move(backup) is not None
 
@@ -243,7 +238,6 @@ def _target(settings: Settings, name: str) -> Path | None:
 
 
 def _find_files(settings: Settings) -> dict[str, Path]:
-    """Return this installation's extras by name."""
     found = {}
     for name, place in _places(settings).items():
         if place.is_file():
@@ -273,7 +267,6 @@ def _list_path(backup: Path) -> Path:
 
 
 def _is_move(backup: Path) -> bool:
-    """Return whether a backup was made for a move, which its list of extras shows."""
     return _list_path(backup).is_file()
 
 
@@ -339,7 +332,6 @@ def _store(name: str, source: Path, store: Path) -> Extra | None:
 
 
 def _describe(name: str, file: Path) -> Extra:
-    """Hash a file as far as it is written, and return its entry for the list."""
     with file.open("rb") as stream:
         digest = hashlib.file_digest(stream, "sha256").hexdigest()
         return Extra(name, digest, stream.tell(), max(os.fstat(stream.fileno()).st_mtime_ns, 0))

@@ -18,7 +18,6 @@ def back_up(job: Job) -> Outcome | None:
 
 
 def move(job: Job) -> Outcome:
-    """Make a backup for moving to another machine, which also holds the recordings."""
     from office.administration.admin.backups import work
 
     return work.back_up(job, move=True)

@@ -1,11 +1,4 @@
-"""Take a backup and tidy its folder, for the command and for the administrator's jobs.
-
-The record is the database of the sessions, and the office is that of all other work. The recovery
-sheet is a printed code that decrypts the installation's keys, which are stored beside the backups.
-A move is a backup for moving to another machine, which also holds the recordings. The extras are
-files outside the databases, above all recordings. A misfit is a failed verification. To pack
-earlier backups is to store them more compactly.
-"""
+"""Take a backup and tidy its folder, for the command and for the administrator's jobs."""
 
 import errno
 import math
@@ -55,8 +48,6 @@ from office.kit.database.verify import VerifiedOffice
 
 
 class TidyResult(NamedTuple):
-    """The result of tidying a folder: what the operator should know about earlier backups."""
-
     spared: list[Path]  # they hold office work that the record lacks
     damaged: list[Path]
     error: OSError | None = None  # why they were not packed
@@ -186,13 +177,11 @@ class BackupRun:
         return len(report.no_room | report.failed) if report else 0
 
     def own_backups(self) -> list[backups.Backup]:
-        """Return this installation's backups in the folder, the newest last."""
         found = installations.owners(self.path.parent)
         own = installations.backups_of(self._installation, found)
         return [backup for backup in found if backup in own or backup.path == self.path]
 
     def facts(self, writer: Writer) -> BackupFacts:
-        """Return what the audit log is to say of this backup and its folder."""
         readable = None
         with suppress(OSError):
             readable = len(readable_backups(self._installation, self.path.parent))
@@ -244,7 +233,6 @@ class BackupRun:
         return self._key.joined(in_folder) if in_folder else self._key
 
     def _has_more_changes(self, backup: Path, key: keys.Key | None) -> bool:
-        """Return whether an earlier backup holds office work that this one lacks."""
         if not backups.is_encrypted(backup):
             return backup_has_more_changes(backup, self.office)
         source = encrypted_backups.folder_of(backup, key)
@@ -279,7 +267,6 @@ class BackupRun:
             backups.remove(part)
 
     def _encrypt(self, plain: Path, part: Path, target: Path) -> None:
-        """Encrypt a plain backup into `part`, and rename that to `target` when it is whole."""
         assert self._key is not None
         folder = target.parent
         with write_errors(folder), lock_backups(folder):
@@ -316,7 +303,6 @@ class BackupRun:
         return [*packed.damaged, *(path for store in stores for path in store.drop_unused())]
 
     def _write(self, part: Path) -> None:
-        """Write the backup into `part`, starting over if the office deletes a file meanwhile."""
         while True:  # the file copier limits the attempts
             try:
                 return self._attempt(part)
@@ -324,7 +310,6 @@ class BackupRun:
                 backups.remove(part)
 
     def _attempt(self, part: Path) -> None:
-        """Copy the record, the trusted certificates, the keys, the office and the extras."""
         settings = self._settings
         with progress.step("cli.backup_step_tables"):
             if settings.database_url:

@@ -1,7 +1,4 @@
-"""The settings that a backup may bring to another machine.
-
-To stage a backup is to unpack it into a temporary folder, from which a restore installs it.
-"""
+"""The settings that a backup may bring to another machine."""
 
 from pathlib import Path
 

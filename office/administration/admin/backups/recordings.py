@@ -54,12 +54,10 @@ class Report(Struct, frozen=True):
 
 
 def are_included(settings: Settings) -> bool:
-    """Return whether backups to the chosen disk are to hold the recordings."""
     return not (settings.data_dir / OMITTED_FILE).exists()
 
 
 def last_report(settings: Settings, folder: Path) -> Report:
-    """Return the report of the last backup to a folder, which is empty if there is none."""
     with suppress(OSError, DecodeError):
         report = json.decode((settings.data_dir / REPORT_FILE).read_bytes(), type=Report)
         if report.folder == str(folder):

@@ -1,7 +1,4 @@
-"""Lets a council's only administrator back in, with the recovery sheet at the server itself.
-
-The recovery sheet is the printed code that also unlocks the backups.
-"""
+"""Lets a council's only administrator back in, with the recovery sheet at the server itself."""
 
 from hmac import compare_digest
 
@@ -26,7 +23,6 @@ def show(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    """Check the sheet's code, and redirect to a link that sets a new password."""
     try:
         person, code = _authenticate(request)
     except UserError as error:

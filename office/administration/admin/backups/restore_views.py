@@ -1,7 +1,6 @@
 """The page on which the holder of the first set-up link, or an administrator, restores a backup.
 
-The user types the code from the printed recovery sheet, which decrypts the backup's keys. A
-preparation is the thread that then verifies and unpacks the backup. Nothing is replaced until the
+A preparation is the thread that then verifies and unpacks the backup. Nothing is replaced until the
 user confirms it.
 """
 
@@ -25,7 +24,6 @@ _finishing = Lock()
 
 
 def show(request: PageRequest) -> Response:
-    """Show the form for choosing a backup, or the progress of the one being prepared."""
     _authorize(request)
     preparation = restoring.current(request.site.auth.settings)
     if preparation is None or "again" in request.query:
@@ -38,7 +36,6 @@ def show(request: PageRequest) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    """Start preparing the backup that the code opens, or confirm the prepared one."""
     _authorize(request)
     if "confirm" in request.form:
         return _finish(request)

@@ -2,10 +2,6 @@
 
 This runs in a thread, because a job would store the keys in the database that it replaces.
 `nghitruong.cli.recovery` installs the result when the hub starts again.
-
-To stage a backup is to unpack it into a temporary folder, from which a restore installs it. The
-code is that of the printed recovery sheet, which decrypts the backup's keys. The extras are files
-outside the databases, above all recordings.
 """
 
 import logging
@@ -54,8 +50,6 @@ REPLACE_ACCOUNTS_FILE = "replace-accounts"
 
 
 class Source(NamedTuple):
-    """A backup on a detected disk."""
-
     mount: Path
     path: Path
     at: datetime
@@ -143,7 +137,6 @@ def _administrators(connection: Connection) -> dict[str, str]:
 
 
 def log_restore(connection: Connection, holder: ActingUser, backup: Path) -> None:
-    """Note a restore in the staged record's audit log."""
     action = AuditAction.ADMINISTERED
     record_audit(connection, action, holder, backup.name, Clock().now(), what="backups.restore")
 
@@ -237,13 +230,11 @@ class Preparation(Thread):
         return {"sessions": session_count, "files": len(office.needed)}
 
     def _catch_up(self) -> None:
-        """Repeat what was taken back since the backup, and see which administrators that leaves."""
         catch_up(self._folder, self.source.path, replaced_places(self._settings))
         with read_only_engine(self._folder, idle=True).connect() as connection:
             self.administrators = _administrators(connection)
 
     def _bring_files(self, backup: Path) -> None:
-        """Copy the stored files, and stage the extras."""
         copy_files(backup_store(backup), self._settings, self._folder)
         # The disk may have been pulled out while its files were copied.
         verify_office(open_store(self._settings), self._folder, skip_marked=True)
@@ -276,7 +267,6 @@ _starting = Lock()
 
 
 def current(settings: Settings) -> Preparation | None:
-    """Return the installation's latest preparation, running or ended."""
     return _preparations.get(settings.data_dir)
 
 

@@ -18,7 +18,6 @@ FIELDS = 2000  # one for each account that is to be closed
 
 
 def show(request: PageRequest) -> Response:
-    """Show the accounts with their duties, and what the restore has and has not repeated."""
     auth = request.site.auth
     if not restores.is_waiting(auth.engine):
         return request.redirect("/office")

@@ -1,8 +1,4 @@
-"""The state of the backup disk and the recovery sheet. Reading it changes nothing.
-
-The recovery sheet is a printed code that decrypts the installation's keys, which are stored beside
-the backups.
-"""
+"""The state of the backup disk and the recovery sheet. Reading it changes nothing."""
 
 from contextlib import suppress
 

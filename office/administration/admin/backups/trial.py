@@ -1,8 +1,4 @@
-"""Try a restore as a new PC would make it, with nothing but the disk and the recovery sheet.
-
-The recovery sheet is a printed code that decrypts the installation's keys, which are stored beside
-the backups.
-"""
+"""Try a restore as a new PC would make it, with nothing but the disk and the recovery sheet."""
 
 from pathlib import Path
 from tempfile import TemporaryDirectory

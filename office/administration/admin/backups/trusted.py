@@ -43,7 +43,6 @@ def restore_trusted(settings: Settings, copy: Path, original: Path | None = None
 
 
 def _write(folder: Path, certificates: dict[str, bytes]) -> str:
-    """Write the certificates into the folder, and return the catalogue key of the result."""
     try:
         if not folder.is_dir():
             folder.mkdir(parents=True)

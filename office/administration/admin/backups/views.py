@@ -1,9 +1,4 @@
-"""The administrator's pages for the backup disk and the recovery sheet.
-
-The recovery sheet is a printed code that decrypts the installation's keys, which are stored beside
-the backups. A move is a backup for moving to another machine, which also holds the recordings. An
-open demonstration is one that visitors on other machines can administer.
-"""
+"""The administrator's pages for the backup disk and the recovery sheet."""
 
 from contextlib import suppress
 
@@ -86,7 +81,6 @@ def update_backups(request: PageRequest) -> Response:
 
 
 def _choose_disk(request: PageRequest) -> Response:
-    """Make the selected disk the backup disk, and start its first backup."""
     auth = request.site.auth
     if not _recovery_state(request).encrypts:
         return show_backups(request, UserError("backups.sheet_first"))
@@ -115,7 +109,6 @@ def _includes_recordings(request: PageRequest) -> bool:
 
 
 def _choose_recordings(request: PageRequest, *, include: bool) -> None:
-    """Set whether encrypted backups hold the recordings."""
     from office.administration.admin.backups import recordings
 
     file = request.site.auth.settings.data_dir / recordings.OMITTED_FILE
@@ -148,7 +141,6 @@ def _start(request: PageRequest, kind: JobKind) -> None:
 
 
 def _latest_jobs(request: PageRequest) -> list[JobSummary]:
-    """Return the user's latest job of each kind, and the hourly job unless it succeeded."""
     kinds = BACK_UP.name, MOVE.name, TRY_RESTORE.name
     own = jobs.c.kind.in_(kinds) & (jobs.c.owner == request.session.person)
     # Until a disk was chosen, the hourly job ended well without backing up.

@@ -1,8 +1,4 @@
-"""Does the work of the backup jobs, and turns failures into messages for an administrator.
-
-A move is a backup for moving to another machine, which also holds the recordings. A misfit is a
-failed verification.
-"""
+"""Does the work of the backup jobs, and turns failures into messages for an administrator."""
 
 import math
 from collections.abc import Iterator
@@ -64,7 +60,6 @@ def back_up(job: Job, *, move: bool = False) -> Outcome:
 
 
 def _back_up(job: Job, folder: Path, *, move: bool) -> Outcome:
-    """Take the backup, tidy its folder and log the success."""
     copy = BackupRun(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
     tidied = copy.tidy(KEEP)
@@ -132,7 +127,6 @@ def _format_heads(sessions: Heads, office: VerifiedOffice) -> str:
 
 
 def _record(job: Job, folder: Path, *, proven: bool, facts: BackupFacts | None = None) -> None:
-    """Write a backup's success or failure into the audit log."""
     settings, actor = job.settings, job.owner or HUB_ACTOR
     engine = live_engine(settings.data_dir, settings.database_url)
     try:

@@ -1,6 +1,6 @@
 """Remember problems, so that administrators hear of each once and see it on Today until it ends.
 
-A problem is a health check's worst kind of result, or finding. Today is the office's home page.
+A problem is a health check's worst kind of result, or finding.
 """
 
 from collections.abc import Iterator, Sequence

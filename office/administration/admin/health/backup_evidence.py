@@ -1,10 +1,6 @@
 """Check the backups that really exist: whether they keep coming, and who can open them.
 
 The audit log names every folder that was backed up to, by whichever hub, timer or command.
-
-A finding is one result of a health check. The sheet is the printed recovery code, which decrypts
-the keys stored beside the backups. A trial is an installation made for a demonstration or
-rehearsal.
 """
 
 import os
@@ -38,8 +34,6 @@ _BACKED_UP = audit.c.act == AuditAction.BACKED_UP
 
 
 class Run(NamedTuple):
-    """A backup in the audit log."""
-
     number: int
     at: int
     folder: Path
@@ -184,7 +178,6 @@ def _has_recent_backup(installation: Installation, folder: Path) -> bool:
 
 
 def _max_age(installation: Installation) -> int:
-    """Return the age up to which a backup counts as recent."""
     return MAX_PROVINCE_BACKUP_AGE if installation.settings.on_province_server else MAX_BACKUP_AGE
 
 
@@ -194,7 +187,6 @@ def _is_present(folder: Path) -> bool:
 
 
 def _last_runs(installation: Installation) -> list[Run]:
-    """Return the last logged backup to each folder."""
     newest = select(func.max(audit.c.number)).where(_BACKED_UP).group_by(audit.c.subject)
     return _runs(installation, audit.c.number.in_(newest))
 
@@ -211,7 +203,6 @@ def _runs(
 
 
 def _failed_folders(installation: Installation) -> list[Path]:
-    """Return the folders of failed backups, which may have saved the sessions all the same."""
     query = select(audit.c.subject).filter_by(act=AuditAction.BACKUP_FAILED).distinct()
     return [Path(folder) for (folder,) in installation.audit_rows(query)]
 

@@ -18,14 +18,12 @@ RENEWAL_OVERDUE = certificates.RENEW_BEFORE - timedelta(days=1)  # a running hub
 
 
 def check_own_certificates(installation: Installation) -> Iterator[Finding]:
-    """Check the certificate that the hub has issued, and the one that was uploaded, if any."""
     yield _own_certificate(installation)
     if (installation.settings.keys_dir / installed_certificate.FILE).exists():
         yield _uploaded_certificate(installation)
 
 
 def _own_certificate(installation: Installation) -> Finding:
-    """Check that the hub's own certificate is valid and covers its public host."""
     folder = installation.settings.keys_dir
     if not certificates.authority_file(folder).exists():
         if certificates.valid_period(folder, certificates.SERVER):
@@ -46,7 +44,6 @@ def _own_certificate(installation: Installation) -> Finding:
 
 
 def _uploaded_certificate(installation: Installation) -> Finding:
-    """Check that the uploaded certificate is valid and not about to expire."""
     installed = installed_certificate.load_installed(installation.settings.keys_dir)
     now = localtime(installation.now)
     if installed is None or not installed.is_valid(now):

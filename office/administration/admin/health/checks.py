@@ -1,9 +1,4 @@
-"""The health checks. Each only reads, and asks no server that the settings do not name.
-
-A check yields findings: its results, each with a status and a code that names its message. A trial
-is an installation made for a demonstration or rehearsal. A province's server hosts many councils on
-one machine. The recovery sheet is the printed code that decrypts the keys in a backup.
-"""
+"""The health checks. Each only reads, and asks no server that the settings do not name."""
 
 import os
 import platform
@@ -93,7 +88,6 @@ PROVINCE = Finding(Status.UNUSED, "province")
 
 
 def check_settings(installation: Installation) -> Iterator[Finding]:
-    """Check that the settings file is still valid, so that the hub could start again."""
     try:
         load(installation.settings.data_dir)
     except BadSettings as error:
@@ -102,7 +96,6 @@ def check_settings(installation: Installation) -> Iterator[Finding]:
 
 
 def check_database(installation: Installation) -> Iterator[Finding]:
-    """Check that the databases exist, answer, have a known version and are undamaged."""
     settings = installation.settings
     if not installation.has_database():
         yield problem("database_none", place=str(settings.data_dir))
@@ -122,7 +115,6 @@ def check_database(installation: Installation) -> Iterator[Finding]:
 
 
 def damaged_database(settings: Settings) -> Finding:
-    """Return the finding for a damaged database, with the command that restores it."""
     data = shlex.quote(str(settings.data_dir))
     command = f"nghitruong restore --data {data} --replace BACKUP_FOLDER"
     return Finding(Status.PROBLEM, "database_damaged", command=command)
@@ -160,7 +152,6 @@ def _has_bad_page(engine: Engine, seconds: float) -> bool:
 
 
 def check_disk(installation: Installation) -> Iterator[Finding]:
-    """Check that each disk in use is writable and has room, and that the quota is not used up."""
     settings = installation.settings
     folders = [(settings.data_dir, settings.files_spare_mb)]
     if not settings.s3_bucket:
@@ -191,7 +182,6 @@ def _quota(used: int, quota: int) -> Finding:
 
 
 def _free_space(folder: Path, spare_mb: int) -> Finding:
-    """Check that a folder's disk has inodes left, and `spare_mb` plus a margin free."""
     stats = os.statvfs(nearest_existing(folder))
     megabytes = stats.f_bavail * stats.f_frsize >> 20
     needed = spare_mb + MARGIN_MB
@@ -275,7 +265,6 @@ def _province_backup(installation: Installation, last: Backups) -> Finding:
 
 
 def _backs_up_to_own_disk(installation: Installation) -> bool:
-    """Return whether all recent backups went to the disk that holds the data."""
     recent = audit.c.at >= installation.now - MAX_BACKUP_AGE
     query = select(audit.c.subject).filter_by(act=AuditAction.BACKED_UP).where(recent).distinct()
     own = installation.settings.data_dir.stat().st_dev
@@ -286,7 +275,6 @@ def _backs_up_to_own_disk(installation: Installation) -> bool:
 
 
 def check_keys(installation: Installation) -> Iterator[Finding]:
-    """Check that every key that the record has used is present, and that they are saved."""
     settings = installation.settings
     data = shlex.quote(str(settings.data_dir))
     command = f"nghitruong restore --data {data} --keys-only BACKUP_DISK"
@@ -313,7 +301,6 @@ def check_keys(installation: Installation) -> Iterator[Finding]:
 
 
 def _saved_keys(installation: Installation) -> Finding:
-    """Check that a recovery sheet is printed and opens the keys on the backup disk."""
     status = backup_status(installation.settings, installation.live)
     if installation.settings.on_province_server:  # the province's own code opens its backups
         return ok("keys_printed") if status.printed else warning("keys_no_sheet", RECOVERY_PATH)
@@ -350,7 +337,6 @@ def _missing_parts(status: Status, code: str, missing: list[parts.Part], languag
 
 
 def check_models(installation: Installation) -> Iterator[Finding]:
-    """Check that the installed models are intact and can run on this machine."""
     statuses = [model_status(installation.settings, purpose) for purpose in PURPOSES]
     if any(status.old_processor for status in statuses):
         is_wanted = any(status.name or status.overridden for status in statuses)
@@ -373,7 +359,6 @@ def check_models(installation: Installation) -> Iterator[Finding]:
 
 
 def check_jobs(installation: Installation) -> Iterator[Finding]:
-    """Check that a worker has run a job lately, if one is due."""
     if not installation.running:
         yield Finding(Status.UNUSED, "jobs_no_hub")
         return
@@ -391,7 +376,6 @@ def check_jobs(installation: Installation) -> Iterator[Finding]:
 
 
 def check_mail(installation: Installation) -> Iterator[Finding]:
-    """Check that the mail server answers, and that no mail is stuck or refused."""
     settings = installation.effective_settings()
     if not settings.sends_mail:
         is_partial = settings.smtp_host or settings.smtp_from
@@ -467,7 +451,6 @@ def check_connections(installation: Installation) -> Iterator[Finding]:
 
 
 def _connections_in_use(installation: Installation) -> dict[str, str]:
-    """Return the catalogue key of the title of each connection that is set up, by name."""
     settings = installation.effective_settings()
     services = call_with_profile(load_profile(installation.office), declared_connections)
     return {name: entry.title for name, entry in services.items() if entry.is_set_up(settings)}
@@ -492,7 +475,6 @@ def _failed_connection(language: str, title: str, status: ConnectionStatus) -> F
 
 
 def check_files(installation: Installation) -> Iterator[Finding]:
-    """Check that the file store is reachable, and that no file in use is marked damaged."""
     settings = installation.settings
     in_database = settings.database_url and not (settings.s3_bucket or settings.files_at)
     if not in_database and not is_available(open_store(settings), installation.office):
@@ -523,7 +505,6 @@ def check_masks(installation: Installation) -> Iterator[Finding]:
 
 
 def check_scanner(installation: Installation) -> Iterator[Finding]:
-    """Check that the virus scanner answers, if the installation uses one."""
     settings = installation.settings
     if installation.running:  # `doctor` writes nothing
         viruses.remember_scanner(settings)
@@ -537,7 +518,6 @@ def check_scanner(installation: Installation) -> Iterator[Finding]:
 
 
 def check_certificate(installation: Installation) -> Iterator[Finding]:
-    """Check the hub's certificates, or warn if it is reachable without HTTPS."""
     settings = installation.settings
     if installation.is_trial():
         yield TRIAL

@@ -1,7 +1,7 @@
 """Word the technical part of the dossier that Decree 331/2026, Article 22, asks for.
 
-The dossier describes the system for the approval of its security level. A measure is one
-requirement of that level. `DOTS` is a blank to be filled in by hand.
+The dossier describes the system for the approval of its security level. `DOTS` is a blank to be
+filled in by hand.
 """
 
 from collections.abc import Callable, Iterator
@@ -74,7 +74,6 @@ def dossier(request: PageRequest, installation: Installation, level: LevelReport
 def _overview(
     t: Translate, council: str, installation: Installation, settings: Settings
 ) -> Iterator[Block]:
-    """Yield the part that describes the system, its users, services and connections."""
     query = select(func.count(account.c.password), func.count(account.c.pin))
     ((staff, seats),) = installation.audit_rows(query.where(~account.c.closed))
     yield Paragraph(t("health.dossier_overview"), Style.PART)
@@ -99,7 +98,6 @@ def _overview(
 
 
 def _services(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
-    """Yield the name and address of each service that the installation runs."""
     yield t("health.dossier_hub"), ", ".join(settings.public_origins)
     if settings.behind_proxy:
         yield t("health.dossier_proxy"), ", ".join(settings.trusted_proxies)
@@ -114,7 +112,6 @@ def _services(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
 
 
 def _connections(t: Translate, settings: Settings) -> Iterator[tuple[str, str]]:
-    """Yield the name and hosts of each outside service that is set up."""
     for name, service in declared_connections().items():
         if service.is_set_up(settings):
             names = (setting for setting in GROUPS[name] if setting.endswith(ADDRESS_SUFFIXES))
@@ -134,7 +131,6 @@ def _hosts(*addresses: str) -> str:
 
 
 def _level(t: Translate, settings: Settings) -> Iterator[Block]:
-    """Yield the part on the chosen level, the kinds of personal data and the risks."""
     yield Paragraph(t("health.dossier_level"), Style.PART)
     yield from fact_lines(
         [
@@ -151,7 +147,6 @@ def _level(t: Translate, settings: Settings) -> Iterator[Block]:
 
 
 def _measures_table(t: Translate, measures: list[Measure]) -> Table:
-    """Return the table of measures, with a blank for each that the council must do itself."""
     heads = ("number", "requirement", "verdict", "how")
     blank = f" {t('health.dossier_done')} {DOTS}"
     rows = tuple(

@@ -1,6 +1,6 @@
 """What a health check returns.
 
-A finding is one result of a check. Its cure is the advice on how to fix it.
+Its cure is the advice on how to fix it.
 """
 
 from collections import defaultdict
@@ -41,7 +41,6 @@ class Finding(Struct, frozen=True):
         return self._translate(language, f"health.{self.code}")
 
     def cure(self, language: str) -> str:
-        """Return what to do about the finding."""
         key = "health.tell_province" if self.for_province else f"health.{self.code}_cure"
         return self._translate(language, key)
 
@@ -71,7 +70,6 @@ def warning(code: str, link: str = "", /, **values: str | int) -> Finding:
 
 
 def flatten(report: Report) -> list[tuple[str, Finding]]:
-    """Return every finding with the name of its check."""
     return [(name, finding) for name, findings in report.items() for finding in findings]
 
 

@@ -1,7 +1,7 @@
 """Check that no journal has lost acknowledged events, and that a failover could lose none.
 
-A journal is a session's log of events in the database. Its tail is a copy of its last events, which
-the hub saves in its data folder so that a loss can be noticed.
+Its tail is a copy of its last events, which the hub saves in its data folder so that a loss can be
+noticed.
 """
 
 from collections.abc import Iterator
@@ -32,7 +32,6 @@ def check_journal(installation: Installation) -> Iterator[Finding]:
 
 
 def _recent_losses(installation: Installation) -> Iterator[Finding]:
-    """Yield a finding for each loss of events or of a session in the last 30 days."""
     query = select(audit).where(
         audit.c.act.in_((AuditAction.EVENTS_LOST, AuditAction.SESSION_LOST)),
         audit.c.at > installation.now - WARNING_PERIOD,
@@ -51,7 +50,6 @@ def _recent_losses(installation: Installation) -> Iterator[Finding]:
 
 
 def _may_fail_over_to_lagging_replica(installation: Installation) -> bool:
-    """Return whether PostgreSQL could fail over to a replica that is asynchronous."""
     address = installation.settings.database_url
     if not address:
         return False

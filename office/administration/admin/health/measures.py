@@ -1,8 +1,4 @@
-"""Assess each measure of the chosen security level from the real settings and health checks.
-
-The security level is the system's legal grade, 2 or 3. A measure is one requirement of that level.
-Its verdict is met, not met, or left to the council. A finding is one result of a health check.
-"""
+"""Assess each measure of the chosen security level from the real settings and health checks."""
 
 import sqlite3
 from collections import Counter
@@ -69,8 +65,6 @@ class Verdict(StrEnum):
 
 
 class Measure(Struct, frozen=True, kw_only=True):
-    """An assessed requirement, in the installation's language."""
-
     name: str
     title: str
     source: str  # the standard or law that asks for it
@@ -86,7 +80,6 @@ class LevelReport(NamedTuple):
     measures: list[Measure]
 
     def summary(self, language: str) -> str:
-        """Return a sentence that counts the measures of each verdict."""
         counts = Counter(measure.verdict for measure in self.measures)
         values = {verdict.value: counts[verdict] for verdict in Verdict}
         return text(language, "health.level_summary", **values)
@@ -99,8 +92,6 @@ class Assessment(NamedTuple):
 
 
 class Facts(NamedTuple):
-    """What an assessment may read."""
-
     installation: Installation
     settings: Settings  # with those stored from the administrator's pages
     report: Report
@@ -232,7 +223,6 @@ def _dormancy(facts: Facts) -> Assessment:
 
 
 def _second_factor(facts: Facts) -> Assessment:
-    """Assess whether a one-time code is required, and say how single sign-on meets that."""
     if not facts.settings.totp_required:
         return facts.not_met("second_factor_off")
     code = "sso_second_factor" if facts.settings.oidc_mfa_acr.strip() else "sso_own_code"
@@ -241,7 +231,6 @@ def _second_factor(facts: Facts) -> Assessment:
 
 
 def _audit_log(facts: Facts) -> Assessment:
-    """Assess whether the audit log has entries and can be written."""
     refusing = (
         finding.values["place"]
         for finding in facts.report["disk"]
@@ -257,7 +246,6 @@ def _audit_log(facts: Facts) -> Assessment:
 
 
 def _outside_devices(facts: Facts) -> Assessment:
-    """Assess whether the networks that count as the council's own exclude the Internet."""
     networks = facts.settings.council_networks or PRIVATE_NETWORKS
     if covers_internet(networks):
         return facts.not_met("too_wide", SECURITY_PATH, networks=networks)
@@ -265,7 +253,6 @@ def _outside_devices(facts: Facts) -> Assessment:
 
 
 def _admin_networks(facts: Facts) -> Assessment:
-    """Assess whether administration is limited to certain networks."""
     networks = facts.settings.admin_networks
     if not networks:
         return facts.not_met("admin_networks_off", SECURITY_PATH)
@@ -275,7 +262,6 @@ def _admin_networks(facts: Facts) -> Assessment:
 
 
 def _collector(facts: Facts) -> Assessment:
-    """Assess whether the audit log reaches a collector on another machine."""
     installation, settings = facts.installation, facts.settings
     state = forwarding_state(facts.live(), installation.office, settings, installation.now)
     if state == "working" and settings.syslog_host in LOOPBACK:
@@ -286,7 +272,6 @@ def _collector(facts: Facts) -> Assessment:
 
 
 def _transport(facts: Facts) -> Assessment:
-    """Assess whether all connections are encrypted and the certificate is sound."""
     if not facts.settings.secure:
         return facts.not_met("transport_off")
     if names := unencrypted_connections(facts.settings):
@@ -296,14 +281,12 @@ def _transport(facts: Facts) -> Assessment:
 
 
 def _backups(facts: Facts) -> Assessment:
-    """Assess whether backups succeed and are made automatically."""
     return facts.failed_check("backup", *SAVED_BACKUPS) or _backup_evidence(
         facts, "backup_schedule"
     )
 
 
 def _encrypted_backups(facts: Facts) -> Assessment:
-    """Assess whether backups succeed and none of them can be read without the key."""
     if facts.report["backup_encryption"][0].code == "backup_encryption_off":
         if facts.settings.on_province_server:
             return facts.not_met("encrypted_backups_province")
@@ -343,7 +326,6 @@ def _virus_scan(facts: Facts) -> Assessment:
 
 
 def _data_protection(facts: Facts) -> Assessment:
-    """Assess whether the portal names who is in charge of data protection."""
     if facts.settings.portal == "off":
         return Assessment(Verdict.COUNCIL, facts.translate("data_protection_job"))
     with facts.office() as connection:
@@ -354,7 +336,6 @@ def _data_protection(facts: Facts) -> Assessment:
 
 
 def _data_requests(facts: Facts) -> Assessment:
-    """Assess whether citizens' requests about their data are answered in time."""
     with facts.office() as connection:
         overdue = count_overdue(connection, localtime(facts.installation.now).date())
     if overdue:
@@ -363,7 +344,6 @@ def _data_requests(facts: Facts) -> Assessment:
 
 
 def _retention(facts: Facts) -> Assessment:
-    """Assess whether recordings are deleted when their period of retention ends."""
     settings, today = facts.settings, localtime(facts.installation.now).date()
     with facts.office() as connection:
         days = retention_days(connection)

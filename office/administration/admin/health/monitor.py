@@ -21,8 +21,6 @@ log = logging.getLogger(__name__)
 
 
 class HealthMonitor:
-    """Runs a hub's checks in the background, and raises and clears its alerts."""
-
     def __init__(self, site: Site) -> None:
         self._site = site
         self._polls = 0

@@ -11,7 +11,6 @@ POSTGRES_TLS_MODES = ("require", "verify-ca", "verify-full")
 
 
 def unencrypted_connections(settings: Settings) -> list[str]:
-    """Return the names of the settings whose connections may carry data unencrypted."""
     plain = {name: is_unencrypted(getattr(settings, name)) for name in HTTP_SETTINGS}
     plain["smtp_security"] = (
         settings.sends_mail
@@ -31,13 +30,11 @@ def unencrypted_connections(settings: Settings) -> list[str]:
 
 
 def _is_remote(url: str, scheme: str) -> bool:
-    """Return whether a URL has this unencrypted scheme and leads to another machine."""
     parts = urlsplit(url)
     return parts.scheme == scheme and parts.hostname not in LOOPBACK
 
 
 def _is_plain_postgres(url: str) -> bool:
-    """Return whether a PostgreSQL URL leads to another machine without requiring TLS."""
     from psycopg.conninfo import conninfo_to_dict  # not needed with SQLite
 
     values = conninfo_to_dict(url)

@@ -20,7 +20,6 @@ from office.administration.admin.health.installation import Installation
 
 
 def check_recordings(installation: Installation) -> Iterator[Finding]:
-    """Compare the finished recordings with what the last backup to the chosen disk took."""
     settings = installation.settings
     try:
         found = recordings.find_originals(settings)

@@ -1,7 +1,4 @@
-"""Run checks side by side, so that one that hangs or fails hides no other.
-
-A finding is one result of a health check. A province's server hosts many councils on one machine.
-"""
+"""Run checks side by side, so that one that hangs or fails hides no other."""
 
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator
@@ -57,7 +54,6 @@ def run_checks(
 
 
 def check_site(site: Site, language: str, names: Collection[str] = CHECKS) -> Report:
-    """Check a running hub from the inside."""
     with closing(installation_of(site, language)) as installation:
         report = run_checks(installation, names, _observed(site, language))
     if site.auth.settings.on_province_server:

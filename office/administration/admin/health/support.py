@@ -40,7 +40,6 @@ PACKAGES = ("nghitruong", "sqlalchemy", "starlette", "uvicorn", "cryptography", 
 
 
 def support_file(installation: Installation, report: Report) -> bytes:
-    """Return the versions, findings, allowed settings and job counts as JSON."""
     settings = installation.settings
     with suppress(SQLAlchemyError):
         settings = installation.effective_settings()
@@ -70,7 +69,6 @@ def support_file(installation: Installation, report: Report) -> bytes:
 
 
 def distribution_name() -> str | None:
-    """Return the operating system's name and release, if it tells them."""
     with suppress(OSError):
         return platform.freedesktop_os_release()["PRETTY_NAME"]
     return None

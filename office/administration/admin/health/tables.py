@@ -19,8 +19,6 @@ health_problem = Table(
 
 
 class HealthProblem(Record, frozen=True):
-    """A problem that a hub has found and that has not ended yet."""
-
     stored_in = health_problem
 
     id: str

@@ -1,8 +1,4 @@
-"""The health page, the dossier and the support file. The checks are imported on first use.
-
-The dossier describes the system for the approval of its security level, and a measure is one
-requirement of that level. The support file is a report for whoever helps with a fault.
-"""
+"""The health page, the dossier and the support file. The checks are imported on first use."""
 
 from contextlib import closing, suppress
 
@@ -21,7 +17,6 @@ from office.text.official.files import official_docx
 
 
 def show(request: PageRequest) -> Response:
-    """Run all checks, and show their findings with the measures of the security level."""
     from office.administration.admin.health.measures import Verdict, assess_level
     from office.administration.admin.health.runner import check_site, installation_of
 
@@ -47,7 +42,6 @@ def show(request: PageRequest) -> Response:
 
 
 def record_scanner_removed(request: PageRequest) -> Response:
-    """Take files unscanned from now on, because the scanner was removed on purpose."""
     settings = request.site.auth.settings
     if viruses.is_scanner_gone(settings):
         # Log first, so that the change cannot happen without an entry.
@@ -57,7 +51,6 @@ def record_scanner_removed(request: PageRequest) -> Response:
 
 
 def show_scanner(request: PageRequest) -> Response:
-    """Ask whether the scanner was removed, or return to Health if it is not missing."""
     if not viruses.is_scanner_gone(request.site.auth.settings):
         return request.redirect(PATH)
     return render(request, "health/scanner.html")

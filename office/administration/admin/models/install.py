@@ -2,8 +2,6 @@
 
 All three fill a folder, which is then checked, converted and tried out. The model in use stays
 until that has succeeded.
-
-A model's purpose is what it is used for, such as "speech". One model is installed for each.
 """
 
 import shutil
@@ -36,7 +34,6 @@ CONVERSION_SECONDS = 3600.0
 
 
 def install_choice(settings: Settings, choice: Choice, progress: Progress) -> None:
-    """Download a model from the list and install it."""
     from office.text.ml_models.download import download  # the HTTP client is slow to load
 
     require_processor()

@@ -26,7 +26,6 @@ class DownloadArgs(Struct, frozen=True):
 
 
 def download(job: Job[DownloadArgs]) -> Outcome:
-    """Download and install a model, or try again shortly if another is being installed."""
     choice = choices_for(job.args.purpose)[job.args.model]
     try:
         install.install_choice(job.settings, choice, job.progress)

@@ -1,8 +1,4 @@
-"""Shows the models, and starts their download, upload, export and removal.
-
-These are machine-learning models. A model's purpose is what it is used for, such as "speech"; one
-is installed for each.
-"""
+"""Shows the models, and starts their download, upload, export and removal."""
 
 from typing import Any
 
@@ -73,7 +69,6 @@ def _last_download(purpose: str) -> Select[*tuple[Any, ...]]:
 
 
 def change(request: PageRequest) -> Response:
-    """Start a model's download, or discard unfinished downloads and uploads."""
     try:
         purpose = _purpose_to_change(request)
         if "discard" in request.form:
@@ -116,7 +111,6 @@ def upload(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
-    """Send the installed model as a ZIP file."""
     if not (folder := store.installed_folder(request.site.auth.settings, _purpose(request))):
         raise UserError("ml_models.not_installed")
     return download(request, pack(folder), f"{folder.name}.zip")
@@ -147,7 +141,6 @@ def remove(request: PageRequest) -> Response:
 
 
 def _purpose(request: PageRequest) -> str:
-    """Return the purpose that the path names, or refuse the request."""
     refuse_on_province_server(request, "models.province")
     if request.path["purpose"] not in PURPOSES:
         raise NotFound

@@ -1,8 +1,6 @@
 """Read and write the comments on a draft law, for the office's page and a deputy's own.
 
-A bill is a draft law on which the province's National Assembly delegation comments. A deputy is a
-member of that delegation. The comments are locked once the report that sums them up is submitted
-for signing.
+The comments are locked once the report that sums them up is submitted for signing.
 """
 
 from functools import partial
@@ -51,7 +49,6 @@ def get_open_bill(request: PageRequest, connection: Connection) -> Bill:
 
 
 def comments_on(connection: Connection, bill: Bill) -> list[BillComment]:
-    """Return a draft's comments in the order of its articles."""
     query = select(comments).filter_by(bill=bill.id).order_by(comments.c.id)
     return sorted(fetch_all(connection, BillComment, query), key=article_order)
 
@@ -66,7 +63,6 @@ def may_edit(request: PageRequest, comment: BillComment) -> bool:
 
 
 def build_form(request: PageRequest, connection: Connection) -> CommentForm:
-    """Return the form for a new comment, or for the one in the query."""
     comment = _edited(request, connection)
     stored = comment.as_dict() | {"article": article_of(comment)} if comment else None
     form = CommentForm(request.user.language, request.form or None, stored)
@@ -76,7 +72,6 @@ def build_form(request: PageRequest, connection: Connection) -> CommentForm:
 
 
 def save_comment(request: PageRequest) -> bool:
-    """Save the request's form, if it has a valid one."""
     return bool(save_form(request, partial(build_form, request), partial(_save, request)))
 
 

@@ -1,8 +1,4 @@
-"""The pages that a member opens with card and PIN: the drafts, their files and own comments.
-
-A member belongs to the province's National Assembly delegation, and a draft is a draft law (a bill)
-on which they may comment.
-"""
+"""The pages that a member opens with card and PIN: the drafts, their files and own comments."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -44,7 +40,6 @@ def index(request: PageRequest) -> Response:
 
 
 def detail(request: PageRequest) -> Response:
-    """Show a bill with the member's own comments, or save a comment."""
     if save_comment(request):
         return request.redirect(request.user.path)
     bill = get_bill(request, request.db)
@@ -65,7 +60,6 @@ def detail(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send one of a bill's attachments."""
     bill = get_bill(request, request.db)
     files = {row.id: row for row in BILLS.attachments.panel(request, bill.as_dict()).files}
     attachment = or_404(files.get(parse_id(request.path["file"])))

@@ -1,7 +1,4 @@
-"""Draft laws, and the comments that the delegation collects on them.
-
-The delegation is the province's members of the National Assembly, whom the same Office serves.
-"""
+"""Draft laws, and the comments that the delegation collects on them."""
 
 from datetime import date
 
@@ -26,8 +23,6 @@ bills = Table(
 
 
 class Bill(Record, frozen=True):
-    """A draft law on which the delegation comments."""
-
     stored_in = bills
 
     id: int
@@ -53,8 +48,6 @@ comments = Table(
 
 
 class BillComment(Record, frozen=True):
-    """A comment on a draft law, or on one of its articles."""
-
     stored_in = comments
 
     id: int

@@ -1,9 +1,4 @@
-"""Collect comments on a draft law.
-
-A bill is a draft law on which the province's National Assembly delegation comments. A deputy is a
-member of that delegation. The Office sums the comments up in a report; its editions are its
-versions in the outgoing register.
-"""
+"""Collect comments on a draft law."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -40,7 +35,6 @@ MAX_TODOS = 20
 
 
 def detail(request: PageRequest) -> Response:
-    """Show a draft law, and add a comment or change the one in the query."""
     if save_comment(request):
         return request.redirect(request.user.path)
     bill = get_bill(request, request.db)
@@ -64,7 +58,6 @@ def detail(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each report that the Office owes, or each comment that a deputy owes."""
     in_office = request.user.path.startswith("/office")
     if not (serves_delegation(request) if in_office else request.user.may(DEPUTIES)):
         return

@@ -107,7 +107,6 @@ class RowForm(Form):
 
 
 def schema() -> Schema:
-    """Return the description of the table of letters that the importer looks for in a file."""
     columns = build_columns(RowForm)
     table = Table(
         names=tuple(text(language, "letters.title") for language in LANGUAGES),

@@ -28,7 +28,6 @@ from office.kit.rights import Actor
 
 class LetterImporter(Importer):
     def reader(self, request: PageRequest) -> LetterReader:
-        """Return a file's reader, with the stored letters against which it finds duplicates."""
         known = select(*letters.c[KnownLetter._fields]).where(in_workspace(letters))
         bodies = select(letters.c.body).where(in_workspace(letters)).distinct()
         stored = [KnownLetter(*row) for row in request.db.execute(known)]
@@ -59,7 +58,6 @@ class LetterImporter(Importer):
                 add_old_letter(tx, tx.settings, old)
 
     def undone(self, tx: Change, revisions: list[Revision]) -> None:
-        """Erase the writers of the letters whose import was undone."""
         rows = (revision.after for revision in revisions if revision.table == letters.name)
         release_writers(tx.connection, (row["writer"] for row in rows if row))
 

@@ -1,8 +1,7 @@
 """Turns the rows of an imported spreadsheet into citizens' letters. It runs in a child process.
 
-A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. An
-ordinary row surely holds no denunciation, so the preview may show it. Where a cell is unclear, the
-reader puts a question to the user, and uses the answer when the file is read again. A letter's
+An ordinary row surely holds no denunciation, so the preview may show it. Where a cell is unclear,
+the reader puts a question to the user, and uses the answer when the file is read again. A letter's
 identity is a keyed digest of its day, writer and summary.
 """
 
@@ -238,12 +237,10 @@ class LetterReader(FormReader, frozen=True, dict=True):
 
 
 def _content(writer: Writer, summary: str) -> str:
-    """Return the normalised name and summary from which a letter's identity is computed."""
     return f"{normalize_text(writer.name)}|{wording(summary)}"
 
 
 def _says_waiting(answer: str) -> bool:
-    """Return whether the answer's cell only says that no answer has come yet."""
     stages = read_state(answer).stages if len(answer) < _SHORTEST_ANSWER else ()
     return any(STATES.by_stage.get(stage) == State.MONITORING for stage in stages)
 

@@ -1,8 +1,4 @@
-"""Stores an imported letter, with the steps that were already taken in the earlier register.
-
-A step is an action on a citizen's letter, such as its transfer to an authority or that authority's
-answer.
-"""
+"""Stores an imported letter, with the steps that were already taken in the earlier register."""
 
 from datetime import date
 from functools import partial
@@ -79,7 +75,6 @@ def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
 
 
 def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -> None:
-    """Record the transfer, the answer and the later steps that an imported letter has had."""
     protected = old.kind in PROTECTED
     mask = partial(mask_writer, old.writer, protected=protected)
     if old.sent_on:

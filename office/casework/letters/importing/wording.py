@@ -1,7 +1,6 @@
 """Reads a letter's class, state and writer as offices write them.
 
-A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. The
-words come from the cells of an imported spreadsheet.
+The words come from the cells of an imported spreadsheet.
 """
 
 import re
@@ -56,7 +55,6 @@ def kind_in(words: str) -> str:
 
 
 def split_writer(cell: str) -> tuple[str, str]:
-    """Return the name and the address that share a cell."""
     name, *rest = _ADDRESS_BEGINS.split(cell, maxsplit=1)
     address = " ".join("".join(rest).split())
     return name, address if "(" in address else address.removesuffix(")")

@@ -1,9 +1,4 @@
-"""The page of a day of reception: its queue, and the visitor who is being heard.
-
-A reception is a sitting at which a delegate, its host, hears citizens. Each visitor gets a queue
-number and is called in turn. A visit ends with a result: the visitor was guided, or their matter
-was taken as a letter or transferred to a body (an authority).
-"""
+"""The page of a day of reception: its queue, and the visitor who is being heard."""
 
 from typing import Any
 
@@ -59,7 +54,6 @@ def day_page(request: PageRequest) -> Response:
 
 
 def turn(request: PageRequest) -> Response:
-    """Call a number, let it wait again, or note that nobody came."""
     visit = operations.get_visit(request.db, parse_id(request.path["id"]))
     if request.form.get("to") not in TURNS:
         raise NotFound

@@ -1,8 +1,4 @@
-"""Hands the coming reception days of a departing delegate over to another host.
-
-A reception is a sitting at which a delegate, its host, hears citizens. A holding is a kind of duty
-that must be passed on when somebody leaves.
-"""
+"""Hands the coming reception days of a departing delegate over to another host."""
 
 from collections.abc import Iterator
 from datetime import date

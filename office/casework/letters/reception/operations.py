@@ -1,11 +1,4 @@
-"""Gives visitors their numbers, calls them, and writes them into the register.
-
-A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. The number
-is their place in the day's queue. A line is an entry in the official register of visits. It is
-never edited: a later line corrects it. A visitor is stored as a letter's writer is: their details
-are encrypted ("sealed"), and masked in all free texts. One who denounces somebody is protected,
-which keeps their identity secret.
-"""
+"""Gives visitors their numbers, calls them, and writes them into the register."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -71,7 +64,6 @@ def list_entries(connection: Connection, visit: int) -> list[ReceptionEntry]:
 
 
 def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -> int:
-    """Seal a visitor and give them the day's next number."""
     if schedule.get_day(tx.connection, day).cancelled:
         raise UserError("reception.is_cancelled")
     ticket = take_number(tx.connection, visits.c.ticket, day=day)
@@ -107,7 +99,6 @@ def note(tx: Change, settings: Settings, id: int, typed: Mapping[str, Any]) -> N
 
 
 def move(tx: Change, id: int, to: str) -> None:
-    """Call a number, let it wait again, or note that nobody answered to it."""
     visit = get_visit(tx.connection, id)
     require_move(visit.state, to)
     if to == State.CALLED:

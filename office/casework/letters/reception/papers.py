@@ -1,7 +1,6 @@
 """Makes the documents of citizens' receptions: the schedule, a visitor's slip and the register.
 
-The slip is a receipt that says what will be done with the visitor's matter, and by when. A
-protected visitor is one whose identity is secret.
+The slip is a receipt that says what will be done with the visitor's matter, and by when.
 """
 
 from collections.abc import Sequence
@@ -114,7 +113,6 @@ def register_file(
 
 
 def _paper(request: PageRequest, **parts: Any) -> Official:
-    """Return an official document of these parts, in the council's name and user's language."""
     council, language = request.site.council(), request.user.language
     return Official(
         council=council, mark=paper_mark(request), made_at=request.now, language=language, **parts

@@ -32,7 +32,6 @@ from office.kit.slice import Page
 
 
 def listed(request: PageRequest, visit: Visit, visitor: WriterView) -> dict[str, object]:
-    """Return a visit's recordings, its unfinished uploads and their jobs, for the template."""
     key = None if visitor.protected else key_of(request.site.auth.settings)
     unfinished, jobs = pending_uploads(request, f"{VISITS}/{visit.id}/recordings")
     kept = scans.scans_of(request.db, visit.id, key, OF_VISITS)
@@ -54,7 +53,6 @@ def _require_consent(request: PageRequest) -> int:
 
 
 def _add(request: PageRequest) -> Response:
-    """Attach a recording that was sent in one request, if the visitor has consented."""
     _require_consent(request)
     return scans.add(request, OF_VISITS)
 
@@ -73,7 +71,6 @@ def _start(request: PageRequest) -> Response:
 
 
 def _keep(tx: Change, file: ReceivedFile) -> Outcome:
-    """Attach a completely uploaded recording to its visit."""
     visit, name = file.args["visit"], bytes.fromhex(file.args["name"])
     scans.enter(tx, OF_VISITS, visit, file=file.digest, name=name, type=file.type, size=file.size)
     return Outcome("files.attached", link=f"{VISITS}/{visit}")

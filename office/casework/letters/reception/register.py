@@ -1,9 +1,7 @@
 """Joins the lines of the register of visits with what became of their letters.
 
-A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. A line is
-an entry in the official register of visits. It is never edited: a later line corrects it. A line's
-standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is corrected,
-and otherwise "other". A protected visitor is one whose identity is secret.
+A line's standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is
+corrected, and otherwise "other".
 """
 
 from calendar import monthrange
@@ -63,7 +61,6 @@ class Register(Book):
     identities: Identities
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
-        """Return the condition of the filters and the search, which also matches visitors."""
         if not selection.words:
             return super().where(selection)
         condition = self.table.c.writer.in_(self.identities.named(selection.words))
@@ -73,7 +70,6 @@ class Register(Book):
 
 
 def joined(today: date) -> Table:
-    """Return the lines, each with its letter and the numbers of the lines before and after it."""
     later, earlier = entries.alias(), entries.alias()
     condition = letters.c.state == State.MONITORING
     standing = case(
@@ -98,7 +94,6 @@ def joined(today: date) -> Table:
 
 
 def listing(request: PageRequest, path: str, year: int) -> Register:
-    """Return the register's list with its filters and tabs for a year."""
     today = localtime(request.now).date()
     table, month = joined(today), today.month if year == today.year else 12
     last = monthrange(year, month)[1]
@@ -142,7 +137,6 @@ def lines_of_visit(request: PageRequest, visit: int) -> list[Line]:
 
 
 def _status_badge(line: EntryWithLetter, language: str, today: date) -> tuple[str, str]:
-    """Return the shape and the words that say where a line's matter stands."""
     t = partial(text, language)
     if line.later:
         return "back", t("reception.replaced_by", number=line.later)

@@ -31,7 +31,6 @@ HEADINGS = (
 
 
 def page(request: PageRequest) -> Response:
-    """Show a year's entries, and point out the one whose answer has been overdue the longest."""
     year = year_of(request)
     book = register.listing(request, request.user.path, year)
     of_year = book.table.c.year == year
@@ -70,7 +69,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def _notes(request: PageRequest, book: register.Register, selection: Selection) -> Iterator[str]:
-    """Yield the parts of the file's subtitle: the council, the time and the filters."""
     t = partial(text, request.user.language)
     yield request.site.council()
     yield t("parts.as_of", time=format_timestamp(request.now))

@@ -1,7 +1,7 @@
 """Finds petitions like a visitor's matter, and the body that may be competent for it.
 
-They are shown while a citizen is heard at a reception. A body is an authority. A visit's `subject`
-is its matter in one line, and `said` is the longer note of what the visitor told.
+They are shown while a citizen is heard at a reception. A visit's `subject` is its matter in one
+line, and `said` is the longer note of what the visitor told.
 """
 
 from datetime import date

@@ -1,8 +1,4 @@
-"""The dates of a series of receptions, and the states that a visit goes through.
-
-A reception is a sitting at which a delegate, its host, hears citizens. A visit is one citizen's or
-group's turn at it.
-"""
+"""The dates of a series of receptions, and the states that a visit goes through."""
 
 from calendar import monthrange
 from collections.abc import Callable, Iterator
@@ -85,7 +81,6 @@ def recurring(first: date, last: date, repeat: str, works: Callable[[date], bool
 
 
 def _requested_days(first: date, last: date, repeat: str) -> Iterator[date]:
-    """Yield the days from `first` to `last` on which the series falls, including days off."""
     for day in (first + after * DAY for after in range((last - first).days + 1)):
         length = monthrange(day.year, day.month)[1]
         # A month without a 31st has a last day; one without a fifth Monday has a last one.
@@ -101,5 +96,4 @@ def _requested_days(first: date, last: date, repeat: str) -> Iterator[date]:
 
 
 def _next_working_day(day: date, works: Callable[[date], bool]) -> date:
-    """Return the day itself if it is a working day, or else the next one."""
     return next(filter(works, (day + after * DAY for after in range(LONGEST_HOLIDAY))), day)

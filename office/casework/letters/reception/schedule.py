@@ -1,7 +1,6 @@
 """Loads and changes the days of reception, and notifies their hosts.
 
-A reception is a sitting at which a delegate, its host, hears citizens. Each is stored as a "day". A
-host "cannot act" on a day if they may not serve as a delegate then.
+A host "cannot act" on a day if they may not serve as a delegate then.
 """
 
 import secrets
@@ -31,7 +30,6 @@ IN_ORDER = days.c.day, days.c.starts, days.c.id
 
 
 def get_day(connection: Connection, id: int) -> ReceptionDay:
-    """Return the day of reception with this id, or raise NotFound."""
     return get_or_404(connection, ReceptionDay, id)
 
 
@@ -42,7 +40,6 @@ def list_days(connection: Connection, *conditions: ColumnElement[bool]) -> list[
 def without_host(
     connection: Connection, receptions: Iterable[ReceptionDay], today: date
 ) -> set[int]:
-    """Return the ids of the coming days whose host cannot act on them."""
     coming = [reception.id for reception in receptions if reception.day >= today]
     is_able = can_act(Action.SERVE, days.c.person, days.c.day)
     return set(connection.scalars(select(days.c.id).where(days.c.id.in_(coming), HELD, ~is_able)))
@@ -76,7 +73,6 @@ def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None)
 
 
 def unplan(tx: Change, change_id: int) -> None:
-    """Undo the change that planned some days, and notify their host."""
     first = tx.undo(change_id)[0]
     if first.table == days.name and first.after:
         _notify_host(tx, "reception.unplanned", ReceptionDay.from_mapping(first.after))
@@ -109,7 +105,6 @@ def _require_host(tx: Change, person: str, day: date) -> None:
 
 
 def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
-    """Refuse to change a day in ways that its visitors rule out."""
     states = set(connection.scalars(select(visits.c.state).where(visits.c.day == id)))
     if states & {State.CALLED, State.DONE} and changed & {"day", "cancelled", "person"}:
         raise UserError("reception.day_begun")

@@ -1,7 +1,4 @@
-"""Shows and edits the year's schedule of receptions, and shows a delegate their own days.
-
-A reception is a sitting at which a delegate, its host, hears citizens.
-"""
+"""Shows and edits the year's schedule of receptions, and shows a delegate their own days."""
 
 from collections.abc import Iterable
 from itertools import groupby
@@ -41,7 +38,6 @@ def year_asked(request: PageRequest) -> int:
 
 
 def year(request: PageRequest) -> Response:
-    """Show the schedule of a year, month by month."""
     asked, today = year_asked(request), localtime(request.now).date()
     counted = select(visits.c.day, func.count()).join(days).where(schedule.in_year(asked))
     coming = select(days).where(schedule.HELD, days.c.day >= today).order_by(*schedule.IN_ORDER)
@@ -61,7 +57,6 @@ def year(request: PageRequest) -> Response:
 
 
 def add(request: PageRequest) -> Response:
-    """Show the form that plans a day or a series, or plan it."""
     form = SeriesForm(request.user.language, _hosts(request), request.form or None)
     if not request.form:
         latest = select(days.c.place).order_by(days.c.id.desc()).limit(1)
@@ -79,7 +74,6 @@ def add(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show the form of a day, or change, cancel or restore the day."""
     reception = schedule.get_day(request.db, parse_id(request.path["id"]))
     hosts = {reception.person: reception.host} | _hosts(request)
     form = DayForm(request.user.language, hosts, request.form or None, reception.as_dict())
@@ -102,8 +96,6 @@ def edit(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
-    """Take back days that were just planned, and tell whoever was told of them."""
-
     def work(tx: Change) -> bool:
         for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
@@ -140,7 +132,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def my_schedule(request: PageRequest) -> Response:
-    """Show the coming days that the user hosts, or send them as a calendar file."""
     theirs = days.c.person == request.session.person, days.c.day >= localtime(request.now).date()
     receptions = schedule.list_days(request.db, *theirs)
     if request.query.get("format") == "ics":
@@ -149,7 +140,6 @@ def my_schedule(request: PageRequest) -> Response:
 
 
 def _calendar(request: PageRequest, receptions: Iterable[ReceptionDay], path: str) -> Response:
-    """Send receptions as an iCalendar file whose events link to `path`."""
     settings, title = request.site.auth.settings, text(request.user.language, "reception.title")
     appointments = (
         Appointment(
@@ -174,7 +164,6 @@ def _council(request: PageRequest) -> Meeting:
 
 
 def _hosts(request: PageRequest) -> dict[str, str]:
-    """Return the names of the delegates who can receive citizens, by id and leaders first."""
     roster = sorted(roster_of(_council(request)), key=lambda delegate: not delegate.leads)
     names = {delegate.id: delegate.listed for delegate in roster}
     return only_able(request.db, request, Action.SERVE, names)

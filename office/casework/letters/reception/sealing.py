@@ -1,8 +1,6 @@
 """Replaces what a protected visitor said with placeholders, as is done for a letter's text.
 
-A protected visitor is one whose identity is secret, usually a denouncer; the tables call a visitor
-a writer. A visit's subject is its matter in one line, and its notes are the columns in `NOTES`. The
-callers keep the replaced texts encrypted.
+The callers keep the replaced texts encrypted.
 """
 
 from collections.abc import Sequence

@@ -34,7 +34,6 @@ YEAR = f"{REGISTER}/year/{{year}}"
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the days of reception in the period, for the office's shared calendar."""
     in_period = select(days).where(days.c.day.between(query.first, query.last))
     for reception in fetch_all(connection, ReceptionDay, in_period):
         yield CalendarEntry(
@@ -57,7 +56,6 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
 
 
 def _hit(row: Row[Any]) -> Hit:
-    """Return the search result for an entry in the register of visits."""
     entry = ReceptionEntry.from_row(row)
     return Hit(
         entry.subject, f"{VISITS}/{entry.visit}", joined(entry.body, entry.host), day=entry.day

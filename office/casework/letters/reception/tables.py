@@ -1,8 +1,8 @@
 """Days of reception, who came, and the register. Personal details are in `letters.identity`.
 
-A reception is a sitting at which a delegate, its host, hears citizens. A visit's `ticket` is its
-queue number, `subject` its matter in one line, `said` the note of what the visitor told, and `body`
-the authority to which it is sent. A `point` is a place from which a visitor joins online.
+A visit's `ticket` is its queue number, `subject` its matter in one line, `said` the note of what
+the visitor told, and `body` the authority to which it is sent. A `point` is a place from which a
+visitor joins online.
 """
 
 from datetime import date
@@ -44,8 +44,6 @@ days = Table(
 
 
 class ReceptionDay(Record, frozen=True):
-    """A day on which a delegate receives citizens."""
-
     stored_in = days
 
     id: int
@@ -90,8 +88,6 @@ visits = Table(
 
 
 class Visit(Record, frozen=True):
-    """One citizen's or group's visit on a day of reception."""
-
     stored_in = visits
 
     id: int
@@ -141,8 +137,6 @@ entries = Table(
 
 
 class ReceptionEntry(Record, frozen=True):
-    """A line in the register of visits."""
-
     stored_in = entries
 
     id: int

@@ -27,7 +27,6 @@ class _DayWithQueue(ReceptionDay, frozen=True):
 
 
 def waiting(request: PageRequest) -> int:
-    """Count the visitors who wait or are being heard, today or on a past day."""
     counted = select(func.count()).select_from(visits.join(days))
     return request.db.scalar(counted.where(OPEN, days.c.day <= localtime(request.now).date())) or 0
 

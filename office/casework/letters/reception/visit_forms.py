@@ -1,9 +1,4 @@
-"""The forms of a visit: at the door, while the visitor speaks, and to correct the register.
-
-A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. `subject`
-is their matter in one line, `body` the authority to which it is sent, and `point` the place from
-which they join online.
-"""
+"""The forms of a visit: at the door, while the visitor speaks, and to correct the register."""
 
 from collections.abc import Iterable
 
@@ -51,7 +46,6 @@ class VisitorForm(Form):
             raise Invalid(field, "reception.people_out_of_range", most=MOST_PEOPLE)
 
     def accepted(self) -> bool:
-        """Validate the form, and also require representatives for `CROWD` people or more."""
         accepted, field = super().accepted(), self.fields.get("representatives")
         if field is not None and not field.data and (self.people.data or 0) >= CROWD:
             field.errors = [text(self.language, "reception.representative_needed", least=CROWD)]

@@ -1,8 +1,4 @@
-"""The pages of one visit: arrival, details, corrections, and the receipt ("slip") to take home.
-
-A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. A line is
-an entry in the official register of visits. It is never edited: a later line corrects it.
-"""
+"""The pages of one visit: arrival, details, corrections, and the receipt ("slip") to take home."""
 
 from collections.abc import Callable
 from typing import Any
@@ -35,7 +31,6 @@ OF_THE_LETTER = ("kind", "result", "body")  # once there is one, they change on 
 
 
 def arrive(request: PageRequest) -> Response:
-    """Show the form for an arriving visitor, or give them their number."""
     day = schedule.get_day(request.db, parse_id(request.path["id"]))
     form = ArrivalForm(request.user.language, form_with_withheld_fields(request))
     now = localtime(request.now)
@@ -96,7 +91,6 @@ def slip(request: PageRequest) -> Response:
 
 
 def _load_visit(request: PageRequest) -> tuple[Visit, ReceptionDay, WriterView]:
-    """Return the visit in the URL with its day and its visitor."""
     visit = operations.get_visit(request.db, parse_id(request.path["id"]))
     visitor = Identities(request.db, request.site.auth.settings).one(visit.writer)
     return visit, schedule.get_day(request.db, visit.day), visitor
@@ -109,7 +103,6 @@ def _show_or_save(
     visit: Visit | None,
     **values: object,
 ) -> Response:
-    """Show a form, or run `work` if it is valid and redirect to the URL that it returns."""
     error = None
     again = bool(request.form) and is_resubmission(request.db, request)
     try:

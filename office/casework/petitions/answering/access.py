@@ -1,8 +1,4 @@
-"""Identifies who answers: a body's official, a link's holder, or a clerk with a written answer.
-
-A body is an agency that answers petitions. A link is a secret URL with which a body answers without
-an account. It covers the petitions that one letter transferred to that body.
-"""
+"""Identifies who answers: a body's official, a link's holder, or a clerk with a written answer."""
 
 from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, select
@@ -42,7 +38,6 @@ class Answerer(Struct, frozen=True, kw_only=True):
     on_paper: bool = False
 
     def path(self, petition: int) -> str:
-        """Return the URL at which this visitor answers a petition."""
         return f"{self.home}/{petition}/answer" if self.on_paper else f"{self.home}/{petition}"
 
     def petition(self, connection: Connection) -> Petition:
@@ -53,13 +48,11 @@ class Answerer(Struct, frozen=True, kw_only=True):
         raise UserError("answering.not_here") if self.link else NotFound()
 
     def show(self, template: str, **values: object) -> Response:
-        """Render a template in the layout that suits the visitor."""
         layout = "assignments/outside.html" if self.link else "office/base.html"
         return render(self.ask, f"answering/{template}", who=self, layout=layout, **values)
 
 
 def answerer(request: PageRequest) -> Answerer:
-    """Identify the visitor from the URL: a link's holder, a body's official or a clerk."""
     if "key" in request.path:
         return _by_link(request)
     if request.user.path.startswith(PATH):

@@ -16,7 +16,6 @@ from office.papers.outgoing.tables import outgoing
 
 
 def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the failed mails about letters that the user submitted, or whose link they sent."""
     query = failed_links(
         request,
         LINKS,

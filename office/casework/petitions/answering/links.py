@@ -35,10 +35,8 @@ LINKS = Links(
 
 
 def letter_number(connection: Connection, paper: int) -> str:
-    """Return a letter's number and notation, or "" if it has none."""
     return connection.scalar(select(outgoing.c.notation).filter_by(id=paper)) or ""
 
 
 def active_links(connection: Connection, *conditions: ColumnElement[bool]) -> list[PetitionLink]:
-    """Return the links that are valid and not revoked, the oldest first."""
     return [PetitionLink.from_row(row) for row in LINKS.active(connection, *conditions)]

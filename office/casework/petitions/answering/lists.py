@@ -1,7 +1,7 @@
 """The list, the Excel export and the search results of the petitions sent to one body.
 
-A body is an agency that answers petitions. It owes work on a petition until it has answered, and
-again if the accepted answer promises a result by a certain day.
+It owes work on a petition until it has answered, and again if the accepted answer promises a result
+by a certain day.
 """
 
 from collections import Counter
@@ -52,13 +52,10 @@ COLUMNS = ("code", "said", "place", "due", "state", "result", "text", "notation"
 
 
 class DuePetition(Petition, frozen=True):
-    """A petition with the day by which its answer or its promised work is due."""
-
     next_day: date | None
 
 
 def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> list[dict[str, Any]]:
-    """Return the list's rows, each with its last answer, its merged count and days late."""
     query = select(petitions, DUE.label("next_day")).where(P.id.in_(ids))
     rows = fetch_all(connection, DuePetition, query)
     merged = Counter(connection.scalars(select(P.merged_into).where(P.merged_into.in_(ids))))
@@ -90,7 +87,6 @@ WORKLIST = Worklist(
 
 
 def list_page(request: PageRequest) -> Response:
-    """Show the list of a body's petitions."""
     visitor = answerer(request)
     context = list_context(request, WORKLIST, visitor.theirs, VIEWS)
     if visitor.link:
@@ -108,7 +104,6 @@ def _latest_answers(
 
 
 def download_workbook(request: PageRequest) -> Response:
-    """Send a body's petitions and its answers as an Excel file."""
     visitor, t = answerer(request), partial(text, request.user.language)
     query = select(petitions).where(visitor.theirs).order_by(P.number).limit(MOST_EXPORTED)
     rows = fetch_all(request.db, Petition, query)
@@ -125,7 +120,6 @@ def download_workbook(request: PageRequest) -> Response:
 def _cells(
     language: str, petition: Petition, merged: Sequence[Petition], answer: PetitionAnswer | None
 ) -> list[Any]:
-    """Return a petition's row of the workbook, in the order of `COLUMNS`."""
     state = text(language, f"petitions.state_{petition.state}")
     result = petition.result and text(language, f"petitions.result_{petition.result}")
     answer_cells = (answer.text, answer.notation, answer.day) if answer else ("", "", None)

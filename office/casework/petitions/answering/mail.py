@@ -1,8 +1,7 @@
 """Mails to bodies without an account.
 
-A body is an agency that answers petitions. A link is a secret URL with which a body answers without
-an account. It covers the petitions of one letter of transfer, and each mail carries a new key (the
-secret part) for it.
+It covers the petitions of one letter of transfer, and each mail carries a new key (the secret part)
+for it.
 """
 
 from collections.abc import Mapping
@@ -65,7 +64,6 @@ def _send(job: Job, row: Row[Any]) -> None:
 
 
 def _send_annulment(job: Job, mail: QueuedMail) -> None:
-    """Tell a link's address that its letter is annulled."""
     with job.office.connect() as connection:
         link = fetch_one(connection, PetitionLink, select(links).filter_by(id=mail.link))
     news = format_notice(mail, LANGUAGE)[0]

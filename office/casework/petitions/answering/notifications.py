@@ -1,8 +1,4 @@
-"""Notifies a body: its accounts get a notice, and the addresses of its links get a mail.
-
-A body is an agency that answers petitions. A link is a secret URL with which a body answers without
-an account.
-"""
+"""Notifies a body: its accounts get a notice, and the addresses of its links get a mail."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -30,7 +26,6 @@ ANSWERING_KINDS = ("standing", "committee", *OUTSIDE_KINDS)
 
 
 def people_of(connection: Connection, body: int | None, now: int) -> list[str]:
-    """Return the accounts that can answer for a unit today."""
     return actors.people_in_units(connection, _answering(now) & (unit.c.id == body), now)
 
 
@@ -41,17 +36,14 @@ def locked_out(auth: AuthService, people: Sequence[str]) -> bool:
 
 
 def with_accounts(connection: Connection, now: int) -> set[int]:
-    """Return the units for which somebody can answer today."""
     return set(connection.scalars(select(post.c.unit).join(unit).where(_answering(now))))
 
 
 def _answering(now: int) -> ColumnElement[bool]:
-    """Match the staffed posts in the kinds of unit that answer petitions."""
     return actors.post_is_staffed(localtime(now).date()) & unit.c.kind.in_(ANSWERING_KINDS)
 
 
 def facts_of(rows: Sequence[Petition]) -> dict[str, Any]:
-    """Return what a notice may quote of some petitions of one body."""
     first = rows[0]
     due = min(filter(None, (row.due_again or row.due for row in rows)), default=None)
     quoted = {"code": first.code, "place": first.place, "body": first.body}
@@ -61,7 +53,6 @@ def facts_of(rows: Sequence[Petition]) -> dict[str, Any]:
 
 
 def mailed_links(connection: Connection, rows: Sequence[Petition]) -> list[PetitionLink]:
-    """Return the open links with an address that lead to some petitions of one body."""
     papers = links.c.paper.in_({row.transfer for row in rows} - {None})
     return active_links(connection, papers, links.c.address != "", links.c.body == rows[0].body)
 

@@ -1,8 +1,4 @@
-"""The steps of an answer: drafted, sent, or handed back as somebody else's.
-
-A body is an agency that answers petitions. The council's committee then evaluates the answer, and
-may return it for a better one.
-"""
+"""The steps of an answer: drafted, sent, or handed back as somebody else's."""
 
 from sqlalchemy import Connection, select
 

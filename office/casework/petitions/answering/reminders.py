@@ -1,7 +1,6 @@
 """When a body is reminded of a petition's deadline, or of a day that it has promised.
 
-A body is an agency that answers petitions. This module only configures `Reminders`, which sends
-them.
+This module only configures `Reminders`, which sends them.
 """
 
 from collections.abc import Sequence
@@ -28,25 +27,20 @@ USUAL = {"before": "5, 1", "after": "1, 7"}
 
 
 def chosen_days(connection: Connection) -> dict[str, str]:
-    """Return on which days before and after a deadline bodies are reminded."""
     row = connection.execute(select(*schedule.c[*USUAL])).mappings().first()
     return dict(row or USUAL)
 
 
 def choose_days(tx: Change, before: str, after: str) -> None:
-    """Save on which days before and after a deadline bodies are reminded."""
     tx.update_or_insert(schedule, {}, before=before, after=after)
 
 
 class _OwedPetition(Record, frozen=True):
-    """What a reminder's wording depends on."""
-
     state: str
     due: date
 
 
 def _notice(row: RowMapping, today: date) -> str:
-    """Return the catalogue key of the reminder that a petition gets today."""
     petition = _OwedPetition.from_mapping(row)
     if petition.state == State.EVALUATED:
         return "answering.remind_promise"
@@ -54,7 +48,6 @@ def _notice(row: RowMapping, today: date) -> str:
 
 
 def _facts(rows: Sequence[RowMapping]) -> dict[str, Any]:
-    """Return what a reminder quotes about petitions that share a deadline."""
     return {"count": len(rows), "day": format_value(_OwedPetition.from_mapping(rows[0]).due)}
 
 

@@ -1,8 +1,4 @@
-"""Registers the pages on which bodies answer: signed in, on a link, or through the office.
-
-A body is an agency that answers petitions. A link is a secret URL with which a body answers without
-an account. Doors are the ways of signing in that a page accepts.
-"""
+"""Registers the pages on which bodies answer: signed in, on a link, or through the office."""
 
 from functools import partial
 
@@ -27,7 +23,6 @@ PAPER = f"{store.PATH}/{{id}}/answer"
 
 
 def _petition_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
-    """Return the pages on which one petition is answered."""
     return [
         Page(path, allowed, views.page, views.save, file=True, doors=doors),
         Page(f"{path}/decline", allowed, views.decline, views.decline, doors=doors),
@@ -38,7 +33,6 @@ def _petition_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> lis
 
 
 def _body_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
-    """Return a body's list, its workbook and the pages of its petitions."""
     return [
         Page(path, allowed, lists.list_page, views.undo, doors=doors),
         Page(f"{path}/xlsx", allowed, lists.download_workbook, doors=doors),

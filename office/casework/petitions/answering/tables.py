@@ -1,7 +1,4 @@
 """How bodies are reached, and what they hand back. The answers are in `office.casework.petitions.tables`.
-
-A body is an agency that answers petitions. A link is a secret URL with which a body answers without
-an account. A letter is the outgoing paper that transfers petitions to a body.
 """
 
 from datetime import date
@@ -31,8 +28,6 @@ links = Table(
 
 
 class PetitionLink(Record, frozen=True):
-    """A link with which a body answers the petitions of one letter."""
-
     stored_in = links
 
     id: int
@@ -84,8 +79,6 @@ declined = Table(
 
 
 class DeclinedPetition(Record, frozen=True):
-    """A body's reason for handing a petition back to the office."""
-
     stored_in = declined
 
     id: int

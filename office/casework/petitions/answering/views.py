@@ -1,7 +1,7 @@
 """The page on which a petition is answered.
 
 The visitor is an official of the body (agency) that must answer, the holder of a secret link, or a
-clerk who copies a written answer. The committee may return an answer for a better one.
+clerk who copies a written answer.
 """
 
 from typing import Any
@@ -36,12 +36,10 @@ GONE = (NOT_FOUND, "answering.not_here")
 
 
 def page(request: PageRequest) -> Response:
-    """Show a petition with its answers and the form for the next one."""
     return _render_page(answerer(request))
 
 
 def _form(visitor: Answerer, stored: PetitionAnswer | None) -> AnswerForm:
-    """Build the answer's form, filled from a draft or a returned answer."""
     kind = PaperForm if visitor.on_paper else AnswerForm
     initial = stored.as_dict() if stored else None
     if initial and initial["state"] != operations.DRAFT:  # a returned answer needs a new day
@@ -52,7 +50,6 @@ def _form(visitor: Answerer, stored: PetitionAnswer | None) -> AnswerForm:
 def _render_page(
     visitor: Answerer, form: AnswerForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Render the petition's page, with a rejected form or a refusal if there is one."""
     today = localtime(visitor.ask.now).date()
     petition = visitor.petition(visitor.ask.db)
     given = operations.list_body_answers(visitor.ask.db, petition)
@@ -74,7 +71,6 @@ def _render_page(
 
 
 def _petition_context(connection: Connection, petition: Petition) -> dict[str, Any]:
-    """Return the petition's places, merged words, files, letter and summary for the template."""
     merged = merged_into(connection, [petition.id])[petition.id]
     return {
         "places": places_of(petition, merged),
@@ -86,7 +82,6 @@ def _petition_context(connection: Connection, petition: Petition) -> dict[str, A
 
 
 def save(request: PageRequest) -> Response:
-    """Save the files and the draft, and send the answer if the visitor asked for that."""
     visitor = answerer(request)
     petition = visitor.petition(request.db)
     given = operations.list_body_answers(request.db, petition)
@@ -109,18 +104,15 @@ def save(request: PageRequest) -> Response:
 
 
 def _path_after_sending(visitor: Answerer, petition: Petition) -> str:
-    """Return the URL to go to once an answer is sent."""
     return visitor.path(petition.id) if visitor.on_paper else visitor.home
 
 
 def _is_resubmitted(visitor: Answerer, petition: Petition, given: list[PetitionAnswer]) -> bool:
-    """Return whether the form was submitted twice: its text is the answer already sent."""
     waiting = given[0].text if given and petition.state == State.ANSWERED else None
     return bool(_form(visitor, None).data["text"] == waiting)
 
 
 def _get_answerable(tx: Change, visitor: Answerer) -> Petition:
-    """Return the petition that the URL names, or raise UserError if it takes no answer."""
     petition = visitor.petition(tx.connection)
     if not takes_answer(petition.state, petition.result):
         raise UserError("petitions.moved_on")
@@ -151,7 +143,6 @@ def _save_draft(
 
 
 def _is_unchanged(tx: Change, petition: Petition, draft: int, form: AnswerForm) -> bool:
-    """Return whether the draft only repeats the words and files of the returned answer."""
     given = operations.list_body_answers(tx.connection, petition)
     last = next((answer for answer in given if answer.id != draft), None)
     if last is None or petition.state != State.RETURNED:
@@ -167,14 +158,12 @@ def _is_unchanged(tx: Change, petition: Petition, draft: int, form: AnswerForm) 
 
 
 def download_file(request: PageRequest) -> Response:
-    """Send a file that is attached to one of the body's answers."""
     visitor = answerer(request)
     given = operations.list_body_answers(request.db, visitor.petition(request.db))
     return EVIDENCE.send(request, (answer.id for answer in given))
 
 
 def download_enclosure(request: PageRequest) -> Response:
-    """Send a file of the petition that the office has chosen for the body."""
     enclosed = enclosures.list_enclosed(request.db, answerer(request).petition(request.db))
     wanted = parse_id(request.path["file"])
     file = or_404(next((file for file in enclosed if file.id == wanted), None))
@@ -182,7 +171,6 @@ def download_enclosure(request: PageRequest) -> Response:
 
 
 def download_letter(request: PageRequest) -> Response:
-    """Hand out the issued letter that brought the petition."""
     paper = store.find_transfer_paper(request.db, answerer(request).petition(request.db))
     if not (paper and paper.pdf):
         raise NotFound
@@ -190,7 +178,6 @@ def download_letter(request: PageRequest) -> Response:
 
 
 def decline(request: PageRequest) -> Response:
-    """Show or process the form with which a body hands a petition back."""
     visitor, error = answerer(request), None
     try:
         if request.form:
@@ -208,7 +195,6 @@ def decline(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo the visitor's last answer or handing back."""
     visitor = answerer(request)
     with change(request.site.office, visitor.by, request.now) as tx:
         petition = operations.take_back(tx, parse_id(request.form.get("undo", "")))

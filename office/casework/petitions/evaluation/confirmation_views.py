@@ -1,8 +1,7 @@
 """Asks places whether a petition is done. A commune sees only its own petition and the answer.
 
-A place is a commune whose voters raised the petition. Its officials or its group of delegates reply
-for it. `voices` stores each place's reply as `word`, which is empty if the place was only informed
-of the answer.
+`voices` stores each place's reply as `word`, which is empty if the place was only informed of the
+answer.
 """
 
 from sqlalchemy import Connection, func, select
@@ -65,7 +64,6 @@ def list_page(request: PageRequest) -> Response:
 def page(
     request: PageRequest, form: ConfirmationForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show a petition's answer and what each place has said about it."""
     actor, action = actor_of(request), request.query.get("done", "")
     petition, places = _get_petition(request.db, request)
     accepted = operations.answers_to(request.db, petition.id)[:1] if petition.result else ()
@@ -86,7 +84,6 @@ def page(
 
 
 def save_reply(request: PageRequest) -> Response:
-    """Record a place's reply, ask the places again, or undo either."""
     form = ConfirmationForm(request.user.language, request.form)
     try:
         if "undo" in request.form:
@@ -143,12 +140,10 @@ def _get_petition(connection: Connection, request: PageRequest) -> tuple[Petitio
 
 
 def _is_office(actor: Actor) -> bool:
-    """Return whether the actor belongs to the office that keeps petitions."""
     return may(actor, KEEP, {})
 
 
 def _may_evaluate(actor: Actor, petition: Petition) -> bool:
-    """Return whether the petition is evaluated and the actor may evaluate it again."""
     return (
         petition.state == State.EVALUATED
         and may(actor, EVALUATE, petition)
@@ -157,7 +152,6 @@ def _may_evaluate(actor: Actor, petition: Petition) -> bool:
 
 
 def _represents(actor: Actor, petition: Petition, place: Place) -> bool:
-    """Return whether the actor represents the place, and is not of the body that answered."""
     return any(may(actor, policy, place) for policy in SPEAK) and not is_own(actor, petition)
 
 

@@ -37,7 +37,6 @@ NAMES = [column.name for column in COLUMNS]
 
 
 def page(request: PageRequest) -> Response:
-    """Show the form with the answer's history, and with its errors if it was submitted."""
     petition, answer = _get_answer(request.db, request)
     story = format_history(request, answers, answer.id, COLUMNS)
     form = _form(request, answer)

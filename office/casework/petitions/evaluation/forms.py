@@ -1,8 +1,4 @@
-"""The forms that evaluate or correct an answer, and that record whether voters confirm it.
-
-An evaluator either gives the petition a result or returns the answer to its author. A place is a
-commune whose voters raised the petition.
-"""
+"""The forms that evaluate or correct an answer, and that record whether voters confirm it."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -20,8 +16,6 @@ WAYS = {value: f"evaluation.way_{value}" for value in ("phone", "meeting", "writ
 
 
 class EvaluationForm(Form):
-    """The evaluator's form: a result with its due day, or a return with its reason."""
-
     result = ChoiceField(
         "evaluation.result", {result: f"petitions.result_{result}" for result in Result}
     )

@@ -1,8 +1,4 @@
-"""Accepts an answer to a petition with a result, or returns it to the body that gave it.
-
-A body is an agency that answers petitions. A petition's places are the communes whose voters raised
-it.
-"""
+"""Accepts an answer to a petition with a result, or returns it to the body that gave it."""
 
 from datetime import date
 
@@ -57,7 +53,6 @@ def give_back(tx: Change, petition: int, reason: str, today: date) -> None:
 
 
 def _refuse_own(tx: Change, petition: int) -> None:
-    """Raise UserError if the acting user belongs to the body that answered."""
     if is_own(
         actor(tx.connection, tx.by.actor, tx.now), store.load_petition(tx.connection, petition)
     ):
@@ -65,7 +60,6 @@ def _refuse_own(tx: Change, petition: int) -> None:
 
 
 def _mark_answer(tx: Change, petition: int, state: str, verdict: str) -> None:
-    """Set the state and the evaluator's remark of a petition's latest answer."""
     if given := answers_to(tx.connection, petition):
         tx.update(answers, given[0].id, state=state, verdict=verdict or given[0].verdict)
     elif verdict:

@@ -1,8 +1,4 @@
-"""Who judges an answer and who speaks for a place: never the body that gave the answer.
-
-A place is a commune whose voters raised the petition. To speak for it is to say whether the work is
-done, which its officials and its group of delegates may. `voices` has a row for each place.
-"""
+"""Who judges an answer and who speaks for a place: never the body that gave the answer."""
 
 from sqlalchemy import ColumnElement
 
@@ -23,21 +19,17 @@ LISTEN = READ.allowed | COMMUNES
 
 
 def is_own(actor: Actor, petition: Petition) -> bool:
-    """Return whether the actor holds a post in the body that answers the petition."""
     return any(post.unit == petition.unit for post in actor.posts)
 
 
 def of_others(actor: Actor) -> ColumnElement[bool]:
-    """Match the petitions that a body other than the actor's answers."""
     return petitions.c.unit.is_(None) | petitions.c.unit.not_in([post.unit for post in actor.posts])
 
 
 def judged_by(actor: Actor) -> ColumnElement[bool]:
-    """Match the petitions whose answers the actor may evaluate."""
     return permitted(actor, EVALUATE, petitions) & of_others(actor)
 
 
 def represented_by(actor: Actor) -> ColumnElement[bool]:
-    """Match the places for which the actor speaks, in `voices` joined with `petitions`."""
     commune, group = (permitted(actor, policy, voices) for policy in SPEAK)
     return (commune | group) & of_others(actor)

@@ -1,8 +1,6 @@
 """The places that raised a petition, under the names they have today, and who speaks for each.
 
-A place is a commune whose voters raised the petition. The commune's People's Committee and its
-group of delegates speak for it: they say whether the work is done. `voices` stores that reply as
-`word`. A family is a petition with those merged into it.
+A family is a petition with those merged into it.
 """
 
 from collections import defaultdict
@@ -56,7 +54,6 @@ class Place(Struct, frozen=True, kw_only=True):
 
 
 def places_of(connection: Connection, petition: Petition, today: date) -> list[Place]:
-    """Return the places that raised a petition or one of those merged into it."""
     directory, gathered = Directory(connection), defaultdict(list)
     stored = fetch_all(connection, Voice, select(voices).filter_by(petition=petition.id))
     rows = {row.origin: row for row in stored}

@@ -25,17 +25,13 @@ DENIED = _EVALUATED & (
 
 
 def reasons(today: date) -> dict[str, ColumnElement[bool]]:
-    """Return the condition for each reason to evaluate.
-
-    These are a new answer, a promised day that has come, and a result that voters deny.
-    """
+    """Return the condition for each reason to evaluate."""
     come = petitions.c.result.in_(DATED) & (petitions.c.result_due <= today)
     return {"new": petitions.c.state == State.ANSWERED, "come": _EVALUATED & come, "denied": DENIED}
 
 
 @cached_sql
 def waiting(actor: Actor, today: date) -> ColumnElement[bool]:
-    """Match the petitions that wait for the actor's evaluation."""
     new, come, denied = reasons(today).values()
     return LIVE & judged_by(actor) & (new | come | denied)
 
@@ -47,7 +43,6 @@ def _counts(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
 
 
 def counts(connection: Connection, actor: Actor, today: date) -> dict[str, int]:
-    """Return how many petitions wait for the actor, by reason."""
     return connection.execute(_counts(actor, today)).one()._asdict()
 
 
@@ -76,6 +71,5 @@ def following(connection: Connection, queued: ColumnElement[bool], after: int) -
 
 
 def position(connection: Connection, queued: ColumnElement[bool], petition: int) -> tuple[int, int]:
-    """Return a petition's position in the queue, 0 if it is not in it, and the queue's size."""
     ids = connection.scalars(select(petitions.c.id).where(queued).order_by(petitions.c.id)).all()
     return ids.index(petition) + 1 if petition in ids else 0, len(ids)

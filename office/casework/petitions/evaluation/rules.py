@@ -1,7 +1,4 @@
-"""Highlights the concrete and vague parts of an answer, and sums up the places' replies.
-
-A place is a commune whose voters raised the petition. It replies whether the work is done.
-"""
+"""Highlights the concrete and vague parts of an answer, and sums up the places' replies."""
 
 import re
 import unicodedata

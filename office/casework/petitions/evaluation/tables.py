@@ -1,8 +1,8 @@
 """What each place was told of a petition, and what it said. It holds no voter's name.
 
-A place is a commune whose voters raised the petition. It is told the answer, and may be asked to
-confirm that the work is done. `origin` is the place's own petition, which may have been merged into
-`petition`. `word` is the reply, and `way` is how the office heard it.
+It is told the answer, and may be asked to confirm that the work is done. `origin` is the place's
+own petition, which may have been merged into `petition`. `word` is the reply, and `way` is how the
+office heard it.
 """
 
 from datetime import date
@@ -36,8 +36,6 @@ voices = Table(
 
 
 class Voice(Record, frozen=True):
-    """What one place was told about a petition, and what it replied."""
-
     stored_in = voices
 
     id: int

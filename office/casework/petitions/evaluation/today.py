@@ -1,8 +1,4 @@
-"""What waits for an evaluator and for a place, in the navigation and on "Việc hôm nay".
-
-An evaluator judges the answers to petitions. A place is a commune that is asked to confirm that the
-work is done.
-"""
+"""What waits for an evaluator and for a place, in the navigation and on "Việc hôm nay"."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -27,7 +23,6 @@ def count_to_evaluate(request: PageRequest) -> int:
 
 
 def count_to_confirm(request: PageRequest) -> int:
-    """Count the petitions that the user's places are asked to confirm."""
     actor = actor_of(request)
     if not any(post.role in COMMUNES | GROUPS for post in actor.posts):
         return 0
@@ -43,7 +38,6 @@ def count_to_confirm(request: PageRequest) -> int:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos for answers to evaluate and for results to confirm."""
     t = partial(text, request.user.language)
     if counts := {reason: count for reason, count in _count_waiting(request).items() if count}:
         deadlines = queue.deadlines(request.db, actor_of(request), request.today)
@@ -60,7 +54,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _count_waiting(request: PageRequest) -> dict[str, int]:
-    """Return how many petitions wait for the user's evaluation, by reason."""
     actor = actor_of(request)
     if not EVALUATE.allowed & {*actor.roles, *(post.role for post in actor.posts)}:
         return {}

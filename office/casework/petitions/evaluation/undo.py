@@ -1,9 +1,4 @@
-"""Undoes an evaluation or a place's reply, and deletes its notices that are still unread.
-
-A place is a commune whose voters raised the petition. It replies whether the work is done. A
-revision is one row's values before and after a logged change. A return sends an answer back to the
-agency that gave it.
-"""
+"""Undoes an evaluation or a place's reply, and deletes its notices that are still unread."""
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
@@ -35,7 +30,6 @@ def just_done(request: PageRequest) -> Values | None:
 
 
 def undo(request: PageRequest) -> None:
-    """Undo the user's action that the form names."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         for change_id in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
@@ -58,12 +52,10 @@ def undo_verdict(tx: Change, change_id: int) -> None:
 
 
 def _is_verdict(step: Revision) -> bool:
-    """Return whether a revision evaluates a petition or returns its answer."""
     return _is_return(step) or _state(step, step.after) == State.EVALUATED
 
 
 def _is_return(step: Revision) -> bool:
-    """Return whether a revision returns an answer to its body."""
     return _state(step, step.before) in HAS_ANSWER and _state(step, step.after) == State.RETURNED
 
 

@@ -1,7 +1,4 @@
-"""The pages on which an evaluator goes through the answers, one at a time.
-
-The evaluator gives each petition a result, or returns the answer to the agency that gave it.
-"""
+"""The pages on which an evaluator goes through the answers, one at a time."""
 
 from datetime import date
 
@@ -37,7 +34,6 @@ PATH = f"{store.PATH}/evaluation"
 
 
 def next_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Redirect to the next answer, or show that none waits."""
     today = localtime(request.now).date()
     waiting = queue.waiting(actor_of(request), today)
     waiting &= queue.reasons(today).get(request.query.get("only", ""), waiting)
@@ -51,7 +47,6 @@ def next_page(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def take_back(request: PageRequest) -> Response:
-    """Undo an evaluation and go back to its petition."""
     try:
         undo(request)
     except UserError as error:
@@ -62,7 +57,6 @@ def take_back(request: PageRequest) -> Response:
 def page(
     request: PageRequest, form: EvaluationForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show a petition's answer with the evaluator's form."""
     today, actor = localtime(request.now).date(), actor_of(request)
     petition = _get_petition(request.db, request)
     given = operations.answers_to(request.db, petition.id)
@@ -91,7 +85,6 @@ def page(
 
 
 def download_evidence(request: PageRequest) -> Response:
-    """Send a file that is attached to one of the petition's answers."""
     given = operations.answers_to(request.db, _get_petition(request.db, request).id)
     files = evidence_of(request.db, (entry.id for entry in given))
     if attachment := next(
@@ -107,7 +100,6 @@ def download_evidence(request: PageRequest) -> Response:
 
 
 def decide(request: PageRequest) -> Response:
-    """Save an evaluation or return the answer, then go on to the next petition."""
     today = localtime(request.now).date()
     form = EvaluationForm(request.user.language, request.form, today, None)
 
@@ -143,7 +135,6 @@ def _get_petition(connection: Connection, request: PageRequest) -> Petition:
 def _describe_deadlines(
     deadlines: Deadlines, petition: Petition, today: date, language: str
 ) -> dict[str, str]:
-    """Describe the deadline for evaluating, and the one that a returned answer would get."""
     limit = ""
     if petition.state == State.ANSWERED and petition.answered_on and not petition.due_again:
         limit = describe_deadline(

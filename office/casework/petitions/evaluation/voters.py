@@ -1,8 +1,4 @@
-"""Tells a petition's places its answer, asks whether it is done, and stores their replies.
-
-A place is a commune whose voters raised the petition. `voices` has a row for each of its petitions.
-There `word` is asked, done, not done or empty, and `way` is how the reply was heard.
-"""
+"""Tells a petition's places its answer, asks whether it is done, and stores their replies."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -43,7 +39,6 @@ def notify_places(tx: Change, petition: int, today: date, *, asking: bool) -> No
 
 
 def stop_asking(tx: Change, petition: int, today: date) -> None:
-    """Withdraw the question from the places that have not replied yet."""
     query = select(voices.c.id).filter_by(petition=petition, word=Confirmation.ASKED)
     for voice in tx.connection.scalars(query).all():
         tx.update(voices, voice, word="")
@@ -60,7 +55,6 @@ def record(tx: Change, petition: Petition, place: Place, today: date, **reply: s
 
 
 def save_voices(tx: Change, petition: int, place: Place, **reply: Any) -> None:
-    """Write values to a place's rows in `voices`, inserting those that are missing."""
     values = {name: getattr(place, name) for name in (*REPLY_COLUMNS, "commune_unit", "group_unit")}
     values |= {"place": place.title, **reply}
     for row in place.raised:
@@ -87,7 +81,6 @@ def _notify_place(
 
 
 def sum_up(tx: Change, petition: int, today: date) -> None:
-    """Set a petition's confirmation from the replies of all its places."""
     query = select(*voices.c["word", "day"]).where(voices.c.petition == petition, STILL_MERGED)
     rows = tx.connection.execute(query).all()
     if not rows:
@@ -101,7 +94,6 @@ def sum_up(tx: Change, petition: int, today: date) -> None:
 def _notify(
     tx: Change, units: Iterable[int | None], key: str, link: str, facts: dict[str, Any]
 ) -> None:
-    """Send a notice to everybody who holds a post in these units."""
     theirs = unit.c.id.in_([value for value in units if value])
     for person in people_in_units(tx.connection, theirs, tx.now):
         notify(tx.connection, person, key, tx.now, link=link, **facts)

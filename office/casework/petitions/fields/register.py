@@ -18,8 +18,6 @@ from office.kit.tabular.words import normalize_text
 
 
 class FieldForm(Form):
-    """A field as it is typed, or read from a row of a file."""
-
     name = TextField("fields.name", required=True, width=6)
     committee = TextField("fields.committee")
     body = TextField("fields.body")
@@ -41,13 +39,11 @@ class Fields(Register):
     """The register of fields. It sets `committee_unit` from the committee's name."""
 
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
-        """Return the form for a row, and give it the committee names that it accepts."""
         form = cast("FieldForm", super().filled(connection, request, row))
         form.committees = tuple(committees(connection))
         return form
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
-        """Insert a field with the unit of the committee that it names, and return its id."""
         return super().add(tx, actor, _with_committee_unit(tx, values))
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:
@@ -60,7 +56,6 @@ class Fields(Register):
 
 
 def _with_committee_unit(tx: Change, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the values with the unit of the committee that they name."""
     return {**values, "committee_unit": committees(tx.connection).get(values["committee"])}
 
 

@@ -16,7 +16,6 @@ from office.kit.slice import Area, Entry, Handler
 
 
 def _stored_first(handler: Handler, request: PageRequest) -> Response:
-    """Store the built-in fields if the list was never opened, then call the handler."""
     first = is_untouched(request.db)
     if first:
         with change(request.site.office, ActingUser(HUB_ACTOR, ""), request.now) as tx:

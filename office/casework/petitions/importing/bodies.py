@@ -48,7 +48,6 @@ def split_bodies(row: Row) -> None:
 
 
 def _names(text: str) -> list[str]:
-    """Split a text into the names of bodies."""
     return list(filter(None, map(_trim, _NEXT_BODY.split(text))))
 
 
@@ -62,7 +61,6 @@ def _trim(name: str) -> str:
 
 
 def _is_lead(role: str) -> bool:
-    """Return whether a role is "chủ trì" (leads) and not "phối hợp" (helps)."""
     return role.lower().startswith("ch")
 
 

@@ -58,7 +58,6 @@ class ExistingPetition(NamedTuple):
 
 
 def traits_of(values: Mapping[str, Any]) -> Traits:
-    """Return the normalized traits of a row's values."""
     words = identity_of(("text",), {"text": split_marker(values["text"])[1]})
     district = normalize_text(values["district"]).removeprefix("huyen ")
     batch = str(session_in(values["round"]) or normalize_text(values["round"]))
@@ -130,7 +129,6 @@ class DuplicateIndex:
 
 
 def _known_traits(row: Mapping[str, Any]) -> set[Traits]:
-    """Return a petition's traits as its file had them, and as an export has them now."""
     now = traits_of({**row, "reference": row["code"]})
     source, *then = row["identity"].split("|")
     if source == FROM_FILE:

@@ -22,7 +22,6 @@ from office.kit.rights import Actor
 
 
 def reader_of(office: Engine, language: str, now: int) -> PetitionReader:
-    """Build a reader that knows the stored petitions and the office's spellings."""
     query = select(*petitions.c[(*STORED, "result")]).where(OWN).order_by(petitions.c.id)
     with office.connect() as connection:
         stored = [dict(row) for row in connection.execute(query).mappings()]
@@ -39,7 +38,6 @@ def reader_of(office: Engine, language: str, now: int) -> PetitionReader:
 
 class PetitionImporter(Importer):
     def reader(self, request: PageRequest) -> PetitionReader:
-        """Return what turns the uploaded file's rows into records."""
         return reader_of(request.site.office, request.user.language, request.now)
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:

@@ -1,8 +1,7 @@
 """Stores the rows that were read as petitions. It sends no notices or mail.
 
 A record is one row as JSON. Its `identity` is a text by which a duplicate is recognized, and
-`forced` says that the clerk wants it even so. An archived petition was imported long after it was
-sent, and nobody is chased for it.
+`forced` says that the clerk wants it even so.
 """
 
 from collections.abc import Sequence
@@ -51,13 +50,11 @@ def store(tx: Change, lines: Sequence[str]) -> int:
 
 
 def _decoded(line: str) -> Fields:
-    """Parse a record's JSON, with its days as dates."""
     values = msgspec.json.decode(line, type=Fields)
     return values | {day: date.fromisoformat(values[day]) for day in DAYS if values[day]}
 
 
 def _named_columns(values: Fields, directory: Directory) -> Fields:
-    """Return the columns for a row's place, body, field and committee."""
     columns = directory.place(values["place"], values["received"], values["district"])
     columns |= directory.body(values["body"]) | directory.field(
         directory.whole_field(values["field"])
@@ -81,7 +78,6 @@ def _status_columns(values: Fields, deadlines: Deadlines, today: date) -> Fields
 
 
 def _add_answer(tx: Change, petition: int, values: Fields) -> None:
-    """Insert the answer that an imported row holds, in the state that matches its petition's."""
     row = petition_store.load_petition(tx.connection, petition)
     tx.insert(
         answers,
@@ -111,7 +107,6 @@ def _link(tx: Change, repeat: str, first: str) -> None:
 
 
 def _find_petition_id(tx: Change, handle: str) -> int | None:
-    """Find a petition by its identity or its code."""
     column = petitions.c.identity if "|" in handle else petitions.c.code
     query = select(petitions.c.id).where(column == handle, OWN).limit(1)
     petition_id: int | None = tx.connection.scalar(query)

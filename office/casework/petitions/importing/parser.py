@@ -2,8 +2,7 @@
 
 A sheet is a table of the file, a block is a run of its rows, and the letterhead is the text above
 the first block. `row.why` says why a row is left out, and `row.wanted` that the clerk wants it
-anyway. Questions to the clerk are asked through the row. A round is the series of meetings with
-voters before or after one session.
+anyway. Questions to the clerk are asked through the row.
 """
 
 from collections.abc import Callable
@@ -83,7 +82,6 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             self.letterheads.update({row.id: letterhead for row in rows})
 
     def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
-        """Return a record for each new and valid row, by the row's id."""
         directory = self.spellings.directory
         for row in rows:
             if not (directory and directory.body(row.written("body"))["unit"]):
@@ -223,7 +221,6 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         return _commune_title(offered[answer], values) if answer in offered else raw_value
 
     def _within(self, district: str, day: date) -> list[Commune]:
-        """Return the communes into which a former district has gone."""
         former = (
             commune
             for commune in self.places.by_id.values()
@@ -244,7 +241,6 @@ def _checked_text(row: Row, words: str) -> str:
 
 
 def _commune_title(commune: Commune, values: Cells) -> str:
-    """Return a commune's title, and put its district into the values."""
     values["district"] = commune.district or values["district"]
     return commune.title
 

@@ -1,8 +1,4 @@
-"""Parses levels, statuses, rounds and places from the wording in an office's own tables.
-
-A level says which tier of government is competent. A round is the series of meetings with voters
-before or after one session. A place is the voters' commune.
-"""
+"""Parses levels, statuses, rounds and places from the wording in an office's own tables."""
 
 import re
 from collections.abc import Mapping
@@ -64,7 +60,6 @@ def is_old(state: State, values: Mapping[str, Any], today: date) -> bool:
 
 
 def session_in(written: str) -> int | None:
-    """Return the session's number in a text such as "Kỳ họp thứ chín", or None."""
     match = search_words(_ROUND, written)
     return parse_numeral(canonical_words(written)[match.end() :]) if match else None
 

@@ -69,7 +69,6 @@ _PARAGRAPHS = Paragraphs(
 
 
 def _columns() -> dict[str, tuple[str, ...]]:
-    """Return the headings under which each field may appear."""
     return {
         name: (*(text(language, field.key) for language in LANGUAGES), *_HEADINGS.get(name, ()))
         for name, field in RowForm(LANGUAGES[0]).fields.items()
@@ -77,7 +76,6 @@ def _columns() -> dict[str, tuple[str, ...]]:
 
 
 def schema() -> Schema:
-    """Describe the table of petitions to the file reader."""
     columns = _columns()
     table = Table(
         names=tuple(text(language, "petitions.title") for language in LANGUAGES),

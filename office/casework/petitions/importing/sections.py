@@ -65,7 +65,6 @@ class Sections:
         self._open.append(heading)
 
     def fill(self, row: Row) -> None:
-        """Fill a row's fields from the open headings."""
         for heading in self._open:
             if heading.field:
                 row.fill(heading.field, heading.value)
@@ -125,5 +124,4 @@ def _is_name(line: str) -> bool:
 
 
 def _sentence(text: str) -> str:
-    """Capitalize the first letter, and lower the rest if the text is all in capitals."""
     return text.capitalize() if text.isupper() else capfirst(text)

@@ -1,7 +1,7 @@
 """Gives each field and body one spelling: the office's own, or else the file's commonest.
 
 Here the names are those of policy areas (the column "field") and of agencies (the column "body") in
-an imported table. A key is a name normalized for comparison.
+an imported table.
 """
 
 import re
@@ -31,7 +31,6 @@ class Spellings(Struct, frozen=True):
     bodies: tuple[str, ...] = ()
 
     def unify(self, rows: list[Row]) -> None:
-        """Rewrite the rows so that each field and each body has one spelling."""
         fields, bodies = [*self.fields], [*self.bodies]
         if directory := self.directory:
             fields += [subject.name for subject in directory.fields.values()]
@@ -44,7 +43,6 @@ class Spellings(Struct, frozen=True):
         _unify(rows, "body", bodies, _body_key)
 
     def report_unlisted(self, rows: list[Row]) -> None:
-        """Warn once of each body that is not in the office's list."""
         for name, named_rows in _by_name(rows, "body").items():
             if self.directory and self.directory.body(name)["unit"] is None:
                 named_rows[0].report("parts.body_unlisted", "body", value=name)
@@ -58,7 +56,6 @@ def _body_key(name: str) -> str:
 
 
 def _by_name(rows: list[Row], field: str) -> dict[str, list[Row]]:
-    """Group rows by what they have in a field, leaving out the empty ones."""
     result = defaultdict(list)
     for row in rows:
         if canonical_words(row.written(field)):

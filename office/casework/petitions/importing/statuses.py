@@ -43,13 +43,11 @@ def settle_statuses(rows: list[Row], today: date) -> None:
 
 
 def _is_given(row: Row, field: str) -> bool:
-    """Return whether a cell holds a readable value that is not a placeholder."""
     is_filled = row.has(field) and row.written(field).lower() not in EMPTY_INPUTS
     return is_filled and not row.is_unclear(field)
 
 
 def _is_sentence(raw_value: str) -> bool:
-    """Return whether a cell reads like prose and not like a status."""
     words = len(raw_value.split())
     if len(raw_value) > LONGEST_STATUS or STATUSES.read(raw_value).status:
         return len(raw_value) > LONGEST_STATUS
@@ -59,7 +57,6 @@ def _is_sentence(raw_value: str) -> bool:
 
 
 def _copy_to_answer(row: Row) -> None:
-    """Append the result cell to the row's answer, unless the answer already contains it."""
     if row.written("result") not in row.written("answer"):
         row.put("answer", "\n".join([*row.lines("answer"), *row.lines("result")]))
 

@@ -1,8 +1,4 @@
-"""Lays two petitions side by side, with the reasons for and against their being one matter.
-
-A verdict is a person's decision on the pair: merged, a repeat, related or apart. A term is a word
-or phrase, weighted by how much it says about the matter.
-"""
+"""Lays two petitions side by side, with the reasons for and against their being one matter."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -25,8 +21,6 @@ OWN_PHRASES = 4
 
 
 class Fact(NamedTuple):
-    """One point in which two petitions agree or differ, with what each side says."""
-
     key: str
     left: str
     right: str
@@ -46,7 +40,6 @@ class Comparison(NamedTuple):
 
 
 def compare_petitions(connection: Connection, first: int, second: int) -> Comparison:
-    """Load two petitions and compare their places, words and columns."""
     other, row = _ordered(*(store.load_petition(connection, value) for value in (first, second)))
     places = Places(gazetteer(connection))
     there, here = (places.of(row.commune, row.place) for row in (other, row))
@@ -92,7 +85,6 @@ def _possible_verdicts(first: Petition, other: Petition, decided: str) -> list[s
 
 
 def _place_facts(left: str, right: str, *, same: bool) -> Iterator[Fact]:
-    """Yield one fact: whether the communes are unknown, the same, renamed or different."""
     if not (left and right):
         yield Fact("place_unknown", left, right, differs=True)
     elif same:
@@ -102,7 +94,6 @@ def _place_facts(left: str, right: str, *, same: bool) -> Iterator[Fact]:
 
 
 def _text_facts(left: Wording, right: Wording) -> Iterator[Fact]:
-    """Compare the hamlets, the topic and the words of two texts."""
     both, sides = common_terms(left, right), (left, right)
     if left.hamlets or right.hamlets:
         same = not left.hamlets.keys().isdisjoint(right.hamlets)
@@ -119,14 +110,12 @@ def _text_facts(left: Wording, right: Wording) -> Iterator[Fact]:
 
 
 def _distinct_words(side: Wording, both: set[str]) -> str:
-    """Return the longest weighty phrases that only this text has."""
     weighty = {key for key, weight in side.weights.items() if weight >= USUAL}
     phrases = side.said(weighty - both - side.hamlets.keys())
     return ", ".join(sorted(phrases, key=len, reverse=True)[:OWN_PHRASES])
 
 
 def _column_facts(other: Petition, first: Petition) -> Iterator[Fact]:
-    """Compare the bodies and rounds of two petitions."""
     if other.body and first.body:
         differs = other.body != first.body
         yield Fact("body_other" if differs else "body_same", other.body, first.body, differs)

@@ -1,8 +1,7 @@
 """Searches the petitions' vectors in memory. Only the model's process imports this.
 
-A vector is the list of numbers in which a language model encodes a text's meaning. A `Reading` is
-an analyzed text, and its `matter` is the part that is encoded, without places and stock phrases. A
-`Place` is a commune of today.
+A `Reading` is an analyzed text, and its `matter` is the part that is encoded, without places and
+stock phrases.
 """
 
 from collections.abc import Iterator, Sequence
@@ -33,8 +32,6 @@ EXAMPLES = 3000  # petitions from which diacritics are learnt
 
 
 class Candidate(PetitionExcerpt, frozen=True):
-    """A petition to score, with its stored vector if that is up to date."""
-
     vector: bytes | None
 
 
@@ -53,14 +50,12 @@ class Index:
         self._matrix = self._vectorizer.unpack([])
 
     def encode(self, texts: Sequence[tuple[str, tuple[str, ...]]]) -> list[bytes]:
-        """Return the vectors of texts, each given with the names of its commune."""
         with self._connect() as connection:
             reader = _reader(connection)
         matters = [reader.read(*text).matter for text in texts]
         return [pack(vector) for vector in self._vectorizer.encode(matters)]
 
     def search(self, text: str, here: Place, without: Sequence[int]) -> list[Match]:
-        """Return the best matches of a text from the place `here`, except the ids in `without`."""
         with self._connect() as connection:
             self._refresh(connection)
             places = RegisterPlaces(connection)
@@ -142,7 +137,6 @@ class Index:
         return fetch_all(connection, Candidate, query.where(COUNTED, petitions.c.id.in_(ids)))
 
     def _vector(self, row: Candidate, reading: Reading) -> Vectors:
-        """Return a candidate's stored vector, or compute one."""
         if row.vector:
             return self._vectorizer.unpack([row.vector]).ravel()
         return self._vectorizer.encode([reading.matter]).ravel()

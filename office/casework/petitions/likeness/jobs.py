@@ -1,9 +1,7 @@
 """Compares each new or changed petition with the earlier ones, and keeps the pairs to ask about.
 
-A pair is two petitions that may be the same matter, on which a clerk decides. They are compared by
-shared terms (weighted words), and by vectors (a language model's encoding of their meaning) if a
-model is installed. A workspace holds the work of either the council or the National Assembly
-delegation.
+They are compared by shared terms (weighted words), and by vectors (a language model's encoding of
+their meaning) if a model is installed.
 """
 
 from collections import Counter, defaultdict, deque
@@ -56,7 +54,6 @@ class PetitionText(NamedTuple):
 
 
 def sweep(office: Engine) -> None:
-    """Compare the new and changed petitions with the others by words, and store the best pairs."""
     with office.connect() as connection:
         if not (new := set(connection.scalars(select(petitions.c.id).where(_NEW)))):
             return
@@ -114,7 +111,6 @@ def _pairs(petition_texts: list[PetitionText], new: Collection[int]) -> Iterator
 
 
 def _best(petition_text: PetitionText, earlier: list[PetitionText]) -> list[dict[str, Any]]:
-    """Return the rows of `pairs` for the earlier petitions that are most like this one."""
     scores = {
         text.id: likeness(
             petition_text.wording,
@@ -128,7 +124,6 @@ def _best(petition_text: PetitionText, earlier: list[PetitionText]) -> list[dict
 
 
 def _open_pairs() -> Select[*tuple[Any, ...]]:
-    """Select the similar pairs on which nobody has decided yet."""
     later, earlier = petitions.alias("later"), petitions.alias("earlier")
     judged = (
         exists().where(verdicts.c.petition == column, verdicts.c.other == other)
@@ -151,7 +146,6 @@ OPEN_PAIRS = _open_pairs()
 
 
 def count_open(connection: Connection, most: int | None = None) -> int:
-    """Count the undecided pairs, stopping at `most`."""
     return connection.scalar(_count_pairs(most)) or 0
 
 
@@ -161,7 +155,6 @@ def _count_pairs(most: int | None) -> Select[int]:
 
 
 def undecided_twin(connection: Connection, settings: Settings, row: Petition) -> Suggestion | None:
-    """Return the most similar petition that nobody has compared with this one."""
     petition = row.id
     query = OPEN_PAIRS.where((pairs.c.petition == petition) | (pairs.c.other == petition))
     query = query.add_columns(pairs.c.score).order_by(pairs.c.score.desc()).limit(1)
@@ -190,7 +183,6 @@ def _is_swept(connection: Connection, settings: Settings, petition: int) -> bool
 
 
 def count_new(connection: Connection) -> int:
-    """Count the petitions that the job has yet to compare."""
     return connection.scalar(select(func.count()).select_from(petitions).where(_NEW)) or 0
 
 
@@ -217,7 +209,6 @@ def sweep_by_meaning(office: Engine, settings: Settings) -> None:
 
 
 def _add_pairs(connection: Connection, petition: int, matches: list[Match]) -> None:
-    """Store a pair for each match, unless it is known or a petition has gone."""
     for match in matches:
         both = select(petitions.c.id).where(petitions.c.id.in_((petition, match.id)))
         ids = connection.scalars(both.order_by(petitions.c.received, petitions.c.id)).all()

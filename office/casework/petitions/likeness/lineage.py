@@ -1,10 +1,4 @@
-"""Merges and splits petitions, and takes either back. No text is changed by it.
-
-A merged petition is answered and counted with its head, the one that it went into. A repeat raises
-an earlier matter again and counts on its own. A verdict is a person's decision on two petitions,
-and `pairs` holds those that only look alike. A round is the series of meetings with voters before
-or after one session.
-"""
+"""Merges and splits petitions, and takes either back. No text is changed by it."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -27,8 +21,6 @@ _INHERITED = ("received", "source", "meeting", "round", "session", "commune", "p
 
 
 class Family(NamedTuple):
-    """The petitions that one is linked to by merging, splitting, repeating or relating."""
-
     into: Petition | None
     merged: list[Petition]
     parent: Petition | None
@@ -39,7 +31,6 @@ class Family(NamedTuple):
 
 
 def family(connection: Connection, petition: int) -> Family:
-    """Load all petitions that are linked to this one."""
     row = store.load_petition(connection, petition)
     related = select(verdicts.c.petition + verdicts.c.other - petition).where(
         _about(petition), verdicts.c.verdict == Verdict.RELATED
@@ -158,7 +149,6 @@ def release_merged(tx: Change, petition: int) -> None:
 
 
 def repeat(tx: Change, petition: int, earlier: int) -> None:
-    """Note that voters have raised a matter again."""
     before = store.read_head(tx.connection, earlier)
     if petition in {row.id for row in earlier_ones(tx.connection, before)}:
         raise UserError("likeness.circle")
@@ -182,7 +172,6 @@ def save_verdict(tx: Change, petition: int, other: int, verdict: Verdict) -> Non
 
 
 def verdict_on(connection: Connection, petition: int, other: int) -> PairVerdict | None:
-    """Return the decision on two petitions, in either order, if there is one."""
     query = select(verdicts).where(_about(petition), _about(other))
     return fetch_first(connection, PairVerdict, query)
 
@@ -202,7 +191,6 @@ def split(tx: Change, petition: int, texts: Sequence[str]) -> list[int]:
 
 
 def may_rejoin(connection: Connection, parts: Sequence[Petition]) -> bool:
-    """Return whether all parts are unsent, and no petition is merged into or repeats one."""
     ids = [part.id for part in parts]
     dependent = petitions.c.merged_into.in_(ids) | petitions.c.repeat_of.in_(ids)
     return (
@@ -226,7 +214,6 @@ def rejoin(tx: Change, petition: int) -> None:
 
 
 def _about(petition: int) -> ColumnElement[bool]:
-    """Match the decisions that involve a petition."""
     return or_(verdicts.c.petition == petition, verdicts.c.other == petition)
 
 
@@ -240,7 +227,6 @@ def earlier_ones(connection: Connection, row: Petition) -> list[Petition]:
 
 
 def _merged_into(connection: Connection, petition: int) -> list[int]:
-    """Return the ids of those merged into a petition, directly or through others."""
     merged = select(verdicts.c.petition).filter_by(other=petition, verdict=Verdict.MERGED)
     direct = connection.scalars(merged).all()
     return [*direct, *(further for entry in direct for further in _merged_into(connection, entry))]

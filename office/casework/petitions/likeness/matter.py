@@ -17,7 +17,6 @@ _STOCK = re.compile(
 
 
 def matter_of(wording: Wording) -> str:
-    """Return a text without its places and stock phrases."""
     text = wording.text[:READ]
     for start, end in reversed(wording.places):
         text = text[:start] + _GAP + text[end:]

@@ -1,7 +1,6 @@
 """Compares petitions by meaning, by calling a language model that runs in its own process.
 
-A vector is the list of numbers in which a language model encodes a text's meaning. Each call may
-raise `ModelUnavailable`.
+Each call may raise `ModelUnavailable`.
 """
 
 from collections.abc import Sequence
@@ -29,13 +28,11 @@ def has_model(settings: Settings) -> bool:
 
 
 def lacks_vectors(office: Engine, settings: Settings) -> bool:
-    """Return whether any petition has yet to be encoded with the installed model."""
     with office.connect() as connection:
         return bool(vector_store.missing(connection, _model(settings), 1))
 
 
 def index_missing(office: Engine, settings: Settings, limit: int | None = None) -> int:
-    """Store the vectors that are missing, and return their number."""
     model = _model(settings)
     with office.connect() as connection:
         if not (rows := vector_store.missing(connection, model, limit)):
@@ -75,7 +72,6 @@ def compare(
 
 
 def _model(settings: Settings) -> Path:
-    """Return the model's folder, or raise ModelUnavailable."""
     if folder := model_folder(settings, "similarity"):
         return folder
     raise ModelUnavailable

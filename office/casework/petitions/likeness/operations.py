@@ -1,7 +1,4 @@
-"""Applies and undoes a clerk's decisions to merge, link, separate or rejoin petitions.
-
-A revision is one row's values before and after a logged change.
-"""
+"""Applies and undoes a clerk's decisions to merge, link, separate or rejoin petitions."""
 
 from collections.abc import Callable
 from functools import partial
@@ -32,7 +29,6 @@ DONE = (*_ON_A_PAIR, "unmerged", "split", "rejoined", "undone")
 
 
 def judge(tx: Change, petition: int, other: int, action: str) -> str:
-    """Apply a person's decision on a pair, and return its name."""
     rows = [store.load_petition(tx.connection, value) for value in (petition, other)]
     if action == "unmerged" and rows[0].merged_into == other:
         lineage.unmerge(tx, petition)
@@ -86,7 +82,6 @@ def _follow_undo(tx: Change, undone: Revision) -> None:
 
 
 def _is_lineage(done: Revision) -> bool:
-    """Return whether a revision belongs to a merge, a split or a decision on a pair."""
     states = {(values or {}).get("state") for values in (done.before, done.after)}
     kin = done.table == petitions.name and bool(states & {State.SPLIT, State.MERGED})
     return kin or done.table == verdicts.name

@@ -16,7 +16,6 @@ class Reason(NamedTuple):
     words: list[str]
 
     def format(self, language: str) -> str:
-        """Name the shared topic and words, or else say that the meaning is similar."""
         parts = []
         if self.topic:
             parts.append(text(language, "likeness.why_topic", topic=self.topic))

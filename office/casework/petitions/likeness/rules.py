@@ -1,9 +1,8 @@
 """When two petitions look like one matter, and what a person may say of them.
 
-A `Wording` is an analyzed text. A term is a word or phrase, weighted by how much it says about the
-matter. `USUAL` is the weight of an ordinary word, and `NAME` that of a proper name. A hamlet's key
-is "#" and its name or number. `named` maps a noun, such as "road", to the names that follow it, and
-`local` says that the text is about its own commune.
+A `Wording` is an analyzed text. `USUAL` is the weight of an ordinary word, and `NAME` that of a
+proper name. A hamlet's key is "#" and its name or number. `named` maps a noun, such as "road", to
+the names that follow it, and `local` says that the text is about its own commune.
 """
 
 import re
@@ -81,25 +80,21 @@ def common_terms(first: Wording, other: Wording) -> set[str]:
 
 
 def other_hamlets(first: Wording, other: Wording) -> bool:
-    """Return whether both texts name hamlets, but none in common."""
     return bool(first.hamlets and other.hamlets) and first.hamlets.keys().isdisjoint(other.hamlets)
 
 
 def other_sites(first: Wording, other: Wording) -> bool:
-    """Return whether two texts name different hamlets, roads, dams or schools."""
     return _other_names(first, other) or (
         other_hamlets(first, other) and not _names_hamlet(first, other)
     )
 
 
 def _other_names(first: Wording, other: Wording) -> bool:
-    """Return whether both name a thing of one kind, such as a road, but not the same one."""
     namesakes = first.named.keys() & other.named.keys()
     return any(first.named[noun].isdisjoint(other.named[noun]) for noun in namesakes)
 
 
 def _names_hamlet(first: Wording, other: Wording) -> bool:
-    """Return whether one text mentions the other's hamlet, as in `cánh đồng Nà Lừa`."""
     return any(
         key in right.hamlets or (" " in key and f" {key[1:]} " in right.plain)
         for left, right in ((first, other), (other, first))
@@ -108,7 +103,6 @@ def _names_hamlet(first: Wording, other: Wording) -> bool:
 
 
 def names_in(wording: Wording) -> list[str]:
-    """Return a text's hamlets and other proper names, without diacritics."""
     hamlets = [
         normalize_text(written) if " " not in key else key[1:]
         for key, written in wording.hamlets.items()
@@ -122,7 +116,6 @@ def names_in(wording: Wording) -> list[str]:
 
 
 def shares_name(first: Wording, other: Wording) -> bool:
-    """Return whether two texts share a hamlet or another proper name."""
     return _names_hamlet(first, other) or any(
         f" {name} " in other.plain for name in names_in(first)
     )

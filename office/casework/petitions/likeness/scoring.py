@@ -1,8 +1,7 @@
 """Scores texts by meaning, topic, words and place. Only the model's process imports this.
 
-A vector is the list of numbers in which a language model encodes a text's meaning. Its `MEANING`
-slice holds that, and its `TOPIC` slice the text's topics. Whitening removes what all the vectors
-share. A text's `matter` is the text without its places and stock phrases.
+Its `MEANING` slice holds that, and its `TOPIC` slice the text's topics. Whitening removes what all
+the vectors share.
 """
 
 from collections.abc import Container, Iterable, Mapping
@@ -22,8 +21,6 @@ REPETITION = 0.6
 
 
 class Reading(NamedTuple):
-    """A text's terms, and the part of it that the model encodes."""
-
     wording: Wording
     matter: str
 

@@ -1,9 +1,4 @@
-"""Finds the petitions that share words with a text, fast enough to ask while somebody types.
-
-A term is a word or phrase, weighted by how much it says about the matter. A petition is counted
-unless it was merged, split or moved to the register of letters. A `Place` is a commune of today,
-with its former names.
-"""
+"""Finds the petitions that share words with a text, fast enough to ask while somebody types."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -33,7 +28,6 @@ class Likeness(NamedTuple):
 def similar(
     connection: Connection, text: str, commune: int | None, place: str, *, without: int = 0
 ) -> list[Likeness]:
-    """Return the counted petitions that may be the same matter, the likeliest first."""
     return similar_at(connection, text, Places(gazetteer(connection)).of(commune, place), [without])
 
 
@@ -64,7 +58,6 @@ def clues(wording: Wording) -> ColumnElement[int]:
 def _candidates(
     connection: Connection, typed: Wording, here: Place, without: Sequence[int]
 ) -> list[Petition]:
-    """Load the petitions that share most terms with a text, from its place and elsewhere."""
     if not typed.terms:
         return []
     best = select(petitions.c.id).where(COUNTED, petitions.c.id.not_in(without))
@@ -77,7 +70,6 @@ def _candidates(
 
 
 def _from(here: Place) -> ColumnElement[bool]:
-    """Match the petitions that may come from a place."""
     named = (petitions.c.words.like(f"% {name}%") for name in here.names)
     unlisted = petitions.c.commune.is_(None) & or_(petitions.c.place == "", *named)
     return petitions.c.commune.in_(here.communes) | unlisted

@@ -1,7 +1,6 @@
 """The similar petitions that a person is shown, each with its reason and its earlier answer.
 
-A match is a petition's id with a score for its likeness to a text. A workspace holds the work of
-either the council or the National Assembly delegation.
+A match is a petition's id with a score for its likeness to a text.
 """
 
 from collections.abc import Iterable, Sequence
@@ -32,7 +31,6 @@ class Suggestion(NamedTuple):
 
     @property
     def is_vague(self) -> bool:
-        """Whether only a faint resemblance speaks for it."""
         return not (self.likely or self.reason.topic)
 
 
@@ -63,7 +61,6 @@ def suggest(
 
 
 def suggest_for(connection: Connection, settings: Settings, row: Petition) -> list[Suggestion]:
-    """Return the matches of a petition that nobody has compared with it yet."""
     id = row.id
     judged = select(verdicts.c.petition + verdicts.c.other - id).where(
         (verdicts.c.petition == id) | (verdicts.c.other == id)
@@ -75,7 +72,6 @@ def suggest_for(connection: Connection, settings: Settings, row: Petition) -> li
 def describe(
     connection: Connection, text: str, here: Place, matches: Sequence[Match]
 ) -> list[Suggestion]:
-    """Load the matched petitions, and add to each its reason and its earlier answer."""
     matched = petitions.c.id.in_([match.id for match in matches])
     rows = {row.id: row for row in store.list_petitions(connection, store.COUNTED, matched)}
     answered = earlier_answers(connection, rows.values())

@@ -36,8 +36,6 @@ verdicts = Table(
 
 
 class PairVerdict(Record, frozen=True):
-    """What a person has decided about two petitions."""
-
     stored_in = verdicts
 
     id: int

@@ -52,8 +52,6 @@ class Term(msgspec.Struct, frozen=True):
 
 
 class Wording(msgspec.Struct, frozen=True):
-    """A text with its weighted terms and the places that it names."""
-
     text: str
     terms: tuple[Term, ...]
     weights: dict[str, float]

@@ -1,7 +1,6 @@
 """Which stored vectors are up to date, and how they are written and erased.
 
-A vector is the list of numbers in which a language model encodes a text's meaning. It is up to date
-while its petition has the text and place from which it was made.
+It is up to date while its petition has the text and place from which it was made.
 """
 
 from collections.abc import Sequence
@@ -25,8 +24,6 @@ IS_CURRENT = (
 
 
 class PetitionExcerpt(Record, frozen=True):
-    """The columns of a petition from which its vector is made."""
-
     id: int
     text: str
     commune: int | None

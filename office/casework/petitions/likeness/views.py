@@ -1,8 +1,4 @@
-"""The pages for the queue of similar petitions, for one pair, and for splitting a petition.
-
-A pair is two petitions that look alike. A clerk merges them, or marks them as a repeat, as related
-or as different.
-"""
+"""The pages for the queue of similar petitions, for one pair, and for splitting a petition."""
 
 from collections.abc import Iterator
 
@@ -33,7 +29,6 @@ MANY = 100  # where today's page stops counting
 
 
 def queue_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the most similar undecided pair, after those that the user has skipped."""
     total, new = count_open(request.db), count_new(request.db)
     at = parse_id(request.query.get("skip", "")) % (total or 1)
     ordered = OPEN_PAIRS.order_by(pairs.c.score.desc(), pairs.c.id)
@@ -44,7 +39,6 @@ def queue_page(request: PageRequest, error: UserError | None = None) -> Response
 
 
 def judge_in_queue(request: PageRequest) -> Response:
-    """Save the decision on a pair, and show the next one."""
     try:
         done = _judge(request)
     except UserError as error:
@@ -53,7 +47,6 @@ def judge_in_queue(request: PageRequest) -> Response:
 
 
 def compare(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the two petitions that the URL names side by side."""
     first, other = parse_id(request.path["id"]), parse_id(request.path["other"])
     if first == other:
         raise UserError("likeness.itself")
@@ -69,7 +62,6 @@ def compare(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def judge_pair(request: PageRequest) -> Response:
-    """Save the decision on the pair that the URL names."""
     store.get_petition(request.db, request, KEEP)
     try:
         return request.redirect(f"{request.user.path}?{_judge(request)}")
@@ -90,7 +82,6 @@ def _judge(request: PageRequest) -> str:
 
 
 def split_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form for splitting a petition, with its sentences as the proposed parts."""
     row = store.get_petition(request.db, request, KEEP)
     family = lineage.family(request.db, row.id)
     rejoins = lineage.may_rejoin(request.db, family.parts)
@@ -105,7 +96,6 @@ def split_page(request: PageRequest, error: UserError | None = None) -> Response
 
 
 def split(request: PageRequest) -> Response:
-    """Split a petition, rejoin it, undo either, or add a field to the form."""
     petition = parse_id(request.path["id"])
 
     def work(tx: Change) -> str:
@@ -130,7 +120,6 @@ def split(request: PageRequest) -> Response:
 
 
 def _typed_parts(request: PageRequest) -> list[str]:
-    """Return the filled parts of the form that splits a petition, each on one line."""
     typed = request.form_lists.get("part", ())
     return [*filter(None, (" ".join(part.replace("\0", "").split()) for part in typed))]
 
@@ -138,14 +127,12 @@ def _typed_parts(request: PageRequest) -> list[str]:
 def _render_page(
     request: PageRequest, template: str, refusal: UserError | None, **values: object
 ) -> Response:
-    """Render a template with the refusal, and with the action that the URL reports."""
     did = request.query.get("did", "")
     done = {"did": did if did in operations.DONE else "", "done": request.query.get("done", "")}
     return render(request, template, refusal=refusal, **done, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if similar pairs wait for a decision."""
     if not request.user.may(KEEP.allowed):
         return
     count = count_open(request.db, MANY)

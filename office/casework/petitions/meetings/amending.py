@@ -1,8 +1,7 @@
 """Changes a voters' meeting's day, hour or venue through its invitation.
 
 A clerk edits those fields on the invitation's draft. They are stored as requests, and reach the
-meeting only when the invitation is issued. A subject is the key of the row that a paper is about,
-such as `voter-meeting:12`.
+meeting only when the invitation is issued.
 """
 
 from collections.abc import Mapping
@@ -30,13 +29,11 @@ LONGEST_VENUE = 200
 
 
 def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return an invitation's draft, with the day, hour and venue as fields."""
     if (draft := papers.load_invitation(request, key)) is None:
         return None
     meeting = store.read(request.db, parse_id(key))
 
     def reword(values: Mapping[str, str]) -> PaperDraft:
-        """Return the draft as it would read with the requested values."""
         moved = replace(meeting, **_columns(meeting, values))
         return replace(papers.invitation_draft(moved), fields=_fields_of(moved))
 

@@ -22,14 +22,11 @@ from office.kit.rights.tables import unit
 
 
 class CalendarMeeting(store.MeetingWithGroup, frozen=True):
-    """A meeting with its invited delegates, if any, and its version."""
-
     roster: list[dict[str, str]] | None
     version: int
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the meetings within the query's days, each with what the user may see of it."""
     rows = (
         select(meetings, unit.c.name.label("group"), invitations.c.roster, version_column(meetings))
         .outerjoin(unit, unit.c.id == meetings.c.unit)

@@ -23,7 +23,6 @@ PATH = f"{petition_records.PATH}/new"
 
 
 def index(request: PageRequest) -> Response:
-    """Show an empty form, and above it the petition that was just taken."""
     done = get_action_summary(request.db, request, petitions)
     taken = select(petitions).filter_by(id=parse_id(request.query.get("made", "")))
     petition = fetch_first(request.db, Petition, taken) if done else None
@@ -43,7 +42,6 @@ def index(request: PageRequest) -> Response:
 
 
 def take(request: PageRequest) -> Response:
-    """Enter the petition of the form, or undo the last entry."""
     if "undo" in request.form:
         store.undo(request)
         return request.redirect(f"{PATH}?done={submission_key(request)}")
@@ -55,7 +53,6 @@ def take(request: PageRequest) -> Response:
 
 
 def _add(tx: Change, request: PageRequest) -> int | None:
-    """Insert the form's petition and return its id, or None if the form has errors."""
     form = CounterForm(tx.connection, request)
     if not form.accepted():
         return None

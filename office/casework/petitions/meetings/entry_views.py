@@ -1,8 +1,7 @@
 """The page on which a meeting is typed, and what its script asks. See static/typing.js.
 
-A line is one petition as the clerk types it during a meeting with voters. The script gives it a
-key, and a revision number that grows with each edit. A guess is the agency (`body`) and policy area
-(`field`) suggested for it, and a twin is a petition that it likely duplicates.
+A guess is the agency (`body`) and policy area (`field`) suggested for it, and a twin is a petition
+that it likely duplicates.
 """
 
 import re
@@ -61,7 +60,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def save_without_script(request: PageRequest) -> Response:
-    """Save a line from a browser without scripts, and show the typing page again."""
     try:
         meeting = _save(request, _parse_line(request))[0]
     except UserError as error:
@@ -112,7 +110,6 @@ def hint(request: PageRequest) -> Response:
 
 
 def _parse_line(request: PageRequest) -> lines.TypedLine:
-    """Parse the line that the request carries."""
     key, revision = (
         request.form.get("key") or submission_key(request),
         request.form.get("revision") or "1",
@@ -147,7 +144,6 @@ def _save(request: PageRequest, line: lines.TypedLine) -> tuple[VoterMeeting, Us
 
 
 def _merge(request: PageRequest, meeting: VoterMeeting, line: lines.TypedLine) -> None:
-    """Merge a line's petition into the one that the typist chose, or mark it as a repeat."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         for petition in lines.list_raised_at(tx.connection, meeting.id):
             if lines.key_of(petition) == line.key and not (
@@ -177,7 +173,6 @@ def _describe_lines(
 
 
 def _choices(connection: Connection, meeting: VoterMeeting) -> dict[str, list[str]]:
-    """Return the bodies and fields that the typist can choose from."""
     alive = unit.c.last_day.is_(None) | (unit.c.last_day >= meeting.day)
     query = select(unit.c.name).where(
         unit.c.kind.in_(("peoples_committee", "department", "standing", "committee")), alive

@@ -15,7 +15,6 @@ from office.kit.rights.departures import looks_after
 
 
 def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the failed invitations to coming meetings that the user has planned or invited to."""
     query = select_failed(about=meetings.c.place).join(meetings, meetings.c.id == FAILED.link)
     return query.join(invitations, invitations.c.id == meetings.c.id).where(
         meetings.c.day >= request.today,

@@ -1,8 +1,4 @@
-"""The forms for a meeting with voters, and for a petition brought to the office's counter.
-
-A group is a group of delegates. A round is the series of meetings with voters before or after one
-session.
-"""
+"""The forms for a meeting with voters, and for a petition brought to the office's counter."""
 
 import re
 from collections.abc import Mapping
@@ -24,8 +20,6 @@ MOST_VOTERS = 100_000
 
 
 class GroupField(Field):
-    """A choice among the names in its form's `groups`."""
-
     control = "select"
 
     def __init__(self, label: str, **more: Any) -> None:
@@ -66,7 +60,7 @@ class MeetingForm(PlaceForm):
         super().__init__(connection, request, stored)
 
     def validate_hour(self, field: Field) -> None:
-        """Refuse a second meeting at the same time and venue. Another venue is allowed."""
+        """Refuse a second meeting at the same time and venue."""
         day, place = self.fields["day"].data, wording(self.place_columns()["place"])
         same = meetings.c.day == day, meetings.c.hour == field.data
         others = store.list_meetings(self._connection, *same) if day and place else []
@@ -99,7 +93,6 @@ class MeetingForm(PlaceForm):
             raise Invalid(field, "meetings.voters_too_many")
 
     def group_name(self) -> str:
-        """Return the group that was chosen, or else the one that meets the commune's voters."""
         usual = normalize_text(self.commune.group_name) if self.commune else ""
         named = (
             group

@@ -1,9 +1,4 @@
-"""Hints for a typed line: who probably answers it, and whether it was raised before.
-
-A line is one petition as the clerk types it during a meeting with voters. A body is an agency that
-answers petitions. A field is a policy area, such as transport. Triage is the later step in which a
-clerk classifies the petition.
-"""
+"""Hints for a typed line: who probably answers it, and whether it was raised before."""
 
 import re
 from textwrap import shorten
@@ -32,8 +27,6 @@ _SPEAKER = re.compile(
 
 
 class Twin(Struct, frozen=True):
-    """A near-duplicate."""
-
     id: int
     code: str
     quote: str
@@ -48,7 +41,6 @@ class Hints:
         self._place = {"commune": meeting.commune, "place": meeting.place, "district": ""}
 
     def guess(self, text: str, without: int) -> dict[str, Any]:
-        """Return the likely body and field of a text, ignoring the petition `without`."""
         guess = self._guesser.guess(text, self._place, without=without)
         return {"body": guess.body, "field": guess.field}
 
@@ -56,7 +48,6 @@ class Hints:
 def twin_of(
     request: PageRequest, text: str, meeting: VoterMeeting, without: int = 0
 ) -> Twin | None:
-    """Return the petition that a text from this meeting likely duplicates, if there is one."""
     settings, language = request.site.auth.settings, request.user.language
     suggestions = suggest(
         request.db, settings, text, meeting.commune, meeting.place, without=[without]

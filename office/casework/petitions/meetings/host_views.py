@@ -81,13 +81,11 @@ def hosted(connection: Connection, request: PageRequest) -> list[MeetingWithGrou
 
 
 def _host(directory: Directory, meeting: VoterMeeting) -> int | None:
-    """Return the unit of the People's Committee of the meeting's commune, if there is one."""
     host: int | None = directory.body(f"UBND {meeting.place}")["unit"]
     return host
 
 
 def index(request: PageRequest) -> Response:
-    """Show a commune's officials the meetings that they are to host."""
     rows, done = hosted(request.db, request), get_action_summary(request.db, request, meetings)
     return render(
         request, "meetings/hosting.html", found=rows, done=done, **template_helpers(request)
@@ -95,7 +93,6 @@ def index(request: PageRequest) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
-    """Confirm or decline a meeting, or undo that."""
     if "undo" in request.form:
         store.undo(request, _undo_reply)
     else:

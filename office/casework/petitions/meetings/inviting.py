@@ -1,8 +1,6 @@
 """Invites a group's delegates to a meeting with voters: by e-mail, and on their own page.
 
-An invitation gets a new edition whenever its details or its roster (the invited delegates) change.
-`dropped` are those whom the edition before invited and this one does not. A meeting belongs either
-to the council or to the National Assembly delegation (`DELEGATION_WORK`).
+`dropped` are those whom the edition before invited and this one does not.
 """
 
 import re
@@ -59,8 +57,6 @@ class Invitation(Struct, frozen=True):
 
 
 class InvitationStatus(Struct, frozen=True):
-    """Whom an invitation would go to now, and what became of the last."""
-
     roster: list[Delegate]
     delivery: Delivery | None  # none: nobody was invited yet
     outdated: bool
@@ -68,7 +64,6 @@ class InvitationStatus(Struct, frozen=True):
 
 
 def status(request: PageRequest, meeting: MeetingWithGroup) -> InvitationStatus:
-    """Return who would be invited now, and the state of the last invitation."""
     roster, last = (
         delegates_of(request.db, request.site, meeting),
         _last_invitation(request.db, meeting.id),
@@ -82,7 +77,6 @@ def status(request: PageRequest, meeting: MeetingWithGroup) -> InvitationStatus:
 
 
 def _named_leavers(connection: Connection, meeting: VoterMeeting) -> list[str]:
-    """Return the former delegates whose names are typed in the meeting's form."""
     if not meeting.delegates or meeting.workspace == DELEGATION_WORK:
         return []
     names = select(mandates.c.name)
@@ -128,7 +122,6 @@ def invite(tx: Change, request: PageRequest, meeting: MeetingWithGroup) -> None:
 
 
 def _delegate_path(meeting: VoterMeeting) -> str:
-    """Return the URL at which an invited delegate sees the meeting."""
     return store.OWN if meeting.workspace == COUNCIL_WORK else f"{store.PATH}/{meeting.id}"
 
 
@@ -156,7 +149,6 @@ def publish(tx: Change, site: Site, meeting: MeetingWithGroup) -> Invitation:
 
 
 def _fingerprint(meeting: VoterMeeting, roster: list[Delegate]) -> str:
-    """Return a fingerprint of what an invitation says and whom it invites."""
     details = [getattr(meeting, name) for name in ANNOUNCED_COLUMNS]
     details += (
         [meeting.ends] if meeting.ends else []
@@ -185,7 +177,6 @@ def leavers(connection: Connection, meeting: VoterMeeting, invited: list[str]) -
 
 
 def invited_to(connection: Connection, request: PageRequest) -> list[MeetingWithGroup]:
-    """Return the meetings to come that the visitor is invited to."""
     coming = select(invitations.c.id, invitations.c.roster).join(meetings)
     sent = connection.execute(coming.where(meetings.c.day >= request.today))
     person = request.session.person
@@ -200,7 +191,6 @@ def is_invited(connection: Connection, meeting: int, person: str) -> bool:
 
 
 def get_own_meeting(request: PageRequest) -> MeetingWithGroup:
-    """Return the meeting that the URL names, or raise NotFound if the user is not invited."""
     meeting = parse_id(request.path["id"])
     if not is_invited(request.db, meeting, request.session.person):
         raise NotFound

@@ -1,8 +1,6 @@
 """A typed line becomes a petition once, however often and however late it is sent.
 
-A line is one petition as the clerk types it during a meeting with voters. The laptop gives it a
-key, and a revision number that grows with each edit. `sendings` keeps each line's last saved
-revision with a fingerprint (`mark`).
+`sendings` keeps each line's last saved revision with a fingerprint (`mark`).
 """
 
 from typing import Any
@@ -50,7 +48,6 @@ def list_raised_at(connection: Connection, meeting: int) -> list[Petition]:
 
 
 def key_of(petition: Petition) -> str:
-    """Return a line's key; a petition that came another way goes by its id."""
     assert petition.meeting is not None  # lines are loaded by their meeting
     start = _identity(petition.meeting, "")
     return str(
@@ -61,7 +58,6 @@ def key_of(petition: Petition) -> str:
 
 
 def revisions(connection: Connection, meeting: int, keys: list[str]) -> dict[str, int]:
-    """Return the last saved revision of each of these lines, by key."""
     named = {_identity(meeting, key): key for key in keys}
     rows = connection.execute(select(sendings).where(sendings.c.id.in_(named)))
     return {named[row.id]: row.revision for row in rows}
@@ -102,7 +98,6 @@ def _change(tx: Change, petition: Petition, line: TypedLine) -> None:
 
 
 def _columns(tx: Change, line: TypedLine, petition: Petition | None) -> dict[str, Any]:
-    """Check a line, and return its text, with its body and field if those changed."""
     if not line.text:
         raise UserError("meetings.line_empty")
     if len(line.text) > LONGEST:
@@ -114,5 +109,4 @@ def _columns(tx: Change, line: TypedLine, petition: Petition | None) -> dict[str
 
 
 def _identity(meeting: int, key: str) -> str:
-    """Return the text under which a line of a meeting is stored."""
     return f"typed:{meeting}:{key}"

@@ -1,9 +1,4 @@
-"""The invitation, the minutes and the calendar file of a meeting, as it stands now.
-
-A subject is the key of the row that a paper is about, such as `voter-meeting:12`. An edition is a
-version of the paper that was submitted for signing. An `Official` is a document ready to be
-typeset.
-"""
+"""The invitation, the minutes and the calendar file of a meeting, as it stands now."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -57,7 +52,6 @@ def sender_of(site: Site) -> Sender:
 def as_download(
     request: PageRequest, meeting: MeetingWithGroup, kinds: tuple[str, ...] = (INVITATION, MINUTES)
 ) -> Response:
-    """Send the invitation, the minutes or the calendar file that the URL names."""
     settings, sender, name = (
         request.site.auth.settings,
         sender_of(request.site),
@@ -105,7 +99,6 @@ def calendar(
 
 
 def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of a meeting's invitation, or None if the user may not read it."""
     rows = store.list_meetings(request.db, meetings.c.id == parse_id(key))
     actor = actor_of(request)
     if not (rows and key == str(rows[0].id) and may(actor, READ, rows[0])):
@@ -114,7 +107,6 @@ def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def invitation_draft(meeting: MeetingWithGroup, *, may_edit: bool = False) -> PaperDraft:
-    """Word a meeting's invitation."""
     title = store.title_of(LANGUAGES[0], meeting)
     hosts = [say("meetings.paper_hosts", place=meeting.place)] if meeting.commune else []
     to = (meeting.group or say("convening.addressees"), *hosts)
@@ -183,7 +175,6 @@ def minutes(
 def _minutes_paragraphs(
     language: str, meeting: MeetingWithGroup, raised: list[Petition]
 ) -> Iterator[Paragraph]:
-    """Yield the paragraphs of the minutes: when, who, and the petitions raised."""
     t, blank = partial(text, language), "……"
     yield Paragraph(t("meetings.paper_part_when"), Style.PART)
     yield from map(Paragraph, facts(language, meeting, link=False))
@@ -213,5 +204,4 @@ def facts(language: str, meeting: VoterMeeting, *, link: bool = True) -> list[st
 
 
 def subject_of(meeting: int) -> str:
-    """Return the subject under which a meeting's invitation is stored."""
     return f"{SUBJECT}:{meeting}"

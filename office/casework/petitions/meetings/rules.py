@@ -1,7 +1,6 @@
 """A meeting's stages, its short labels, and whether a typed line needs saving.
 
-A line is one petition as the clerk types it during a meeting with voters. "Untyped" means that a
-meeting's petitions have not been entered yet.
+"Untyped" means that a meeting's petitions have not been entered yet.
 """
 
 import re
@@ -30,7 +29,6 @@ _COMES_FROM = {
 
 
 def check_step(now: str, then: Stage) -> None:
-    """Raise UserError unless a meeting may go from the stage `now` to `then`."""
     if now != then and now not in _COMES_FROM[then]:
         raise UserError("meetings.moved_on")
 
@@ -41,7 +39,6 @@ def look_of(stage: str, day: date, today: date) -> str:
 
 
 def week_of(day: date) -> list[date]:
-    """Return the days from Monday to Sunday around a day."""
     return [day + timedelta(days=at - day.weekday()) for at in range(7)]
 
 

@@ -41,7 +41,6 @@ INVITED = WithPin(DELEGATES | DEPUTIES)
 
 
 def _hit(row: Row[Any]) -> Hit:
-    """Describe a meeting as a search result."""
     meeting = VoterMeeting.from_row(row)
     about = joined(store.when_of(meeting), meeting.venue, meeting.round, meeting.delegates)
     return Hit(

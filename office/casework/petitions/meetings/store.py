@@ -1,8 +1,6 @@
 """Reads and writes meetings, and knows their groups and rounds.
 
-A group is the delegates who hold the meeting. A round is the series of meetings with voters before
-or after one session. A workspace holds the work of either the council or the National Assembly
-delegation. The session at hand is the one that the request works in.
+The session at hand is the one that the request works in.
 """
 
 from collections.abc import Callable
@@ -45,20 +43,16 @@ ROUND_LASTS = timedelta(days=60)
 
 
 class MeetingWithGroup(VoterMeeting, frozen=True):
-    """A meeting with the name of its group of delegates."""
-
     group: str | None
 
 
 def list_meetings(connection: Connection, *which: ColumnElement[bool]) -> list[MeetingWithGroup]:
-    """Return the current workspace's meetings that meet the conditions, in the order of time."""
     return list_in_any_workspace(connection, in_workspace(meetings), *which)
 
 
 def list_in_any_workspace(
     connection: Connection, *which: ColumnElement[bool]
 ) -> list[MeetingWithGroup]:
-    """Return the council's and the delegation's meetings that meet the conditions, by time."""
     query = select(meetings, unit.c.name.label("group")).outerjoin(unit).where(*which)
     ordered = query.order_by(meetings.c.day, meetings.c.hour, meetings.c.id)
     return fetch_all(connection, MeetingWithGroup, ordered.limit(MOST))
@@ -72,7 +66,6 @@ def read(connection: Connection, meeting: int) -> MeetingWithGroup:
 
 
 def get_meeting(connection: Connection, request: PageRequest) -> MeetingWithGroup:
-    """Return the meeting that the URL names, or raise NotFound."""
     return read(connection, parse_id(request.path["id"]))
 
 
@@ -83,12 +76,10 @@ def title_of(language: str, meeting: VoterMeeting) -> str:
 
 
 def when_of(meeting: VoterMeeting) -> str:
-    """Format a meeting's hour and day."""
     return f"{meeting.hour} {meeting.day:%d/%m/%Y}"
 
 
 def hours_of(meeting: VoterMeeting) -> str:
-    """Format a meeting's start, and its end if it has one."""
     return f"{meeting.hour}–{meeting.ends}" if meeting.ends else meeting.hour
 
 
@@ -106,7 +97,6 @@ def venue_of(language: str, meeting: VoterMeeting) -> str:
 
 
 def add(tx: Change, **values: Any) -> int:
-    """Insert a planned meeting and return its id."""
     blank = dict.fromkeys(("place", "venue", "link", "delegates", "note"), "")
     usual = {"owner": tx.by.actor, "state": Stage.PLANNED, "online": False}
     return int(tx.insert(meetings, **blank | usual | values))
@@ -134,7 +124,6 @@ def amend(tx: Change, meeting: VoterMeeting, values: dict[str, Any]) -> None:
 
 
 def inherited_columns(meeting: VoterMeeting, today: date) -> dict[str, Any]:
-    """Return the columns that a petition takes from its meeting."""
     same = {name: getattr(meeting, name) for name in ("round", "session", "commune", "place")}
     return same | {"meeting": meeting.id, "received": min(meeting.day, today)}
 
@@ -174,7 +163,6 @@ def groups(connection: Connection, request: PageRequest) -> list[str]:
 
 
 def group_unit(tx: Change, name: str) -> int | None:
-    """Return a group's unit; a group that only the session knew becomes one."""
     if for_delegation():
         return delegation_unit(tx.connection)
     if not name:

@@ -1,7 +1,6 @@
 """Who was invited to a meeting, and the last saved revision of each typed line.
 
-An invitation gets a new edition whenever its details or its delegates change. A line is one
-petition as the clerk types it during a meeting with voters. A mark is a fingerprint of the content.
+A mark is a fingerprint of the content.
 """
 
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text

@@ -25,7 +25,6 @@ AHEAD, BEHIND = timedelta(days=7), timedelta(days=90)
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """Return the user's to-dos as a clerk, as an invited delegate and as a host."""
     todos, soon = list[Todo](), request.today + AHEAD
     if may(actor_of(request), KEEP, {}):
         todos += _for_office(request)
@@ -48,7 +47,6 @@ def today(request: PageRequest) -> list[Todo]:
 
 
 def _for_office(request: PageRequest) -> Iterator[Todo]:
-    """Yield the to-dos for today's meetings, and for untyped, declined and unconfirmed ones."""
     t, day = partial(text, request.user.language), request.today
     near = meetings.c.day.between(day - BEHIND, day + AHEAD)
     rows = store.list_meetings(request.db, near, meetings.c.state.in_(OPEN))

@@ -24,7 +24,6 @@ from office.papers.paperwork.paper import paper_in_force
 
 
 def form(request: PageRequest) -> Response:
-    """Plan a meeting, or change the one in the address."""
     if request.form and (saved := run_idempotent(request, lambda tx: _save(tx, request))):
         return request.redirect(f"{PATH}/{saved}?done={submission_key(request)}")
     meeting, meeting_form = _build_form(request.db, request)
@@ -36,7 +35,6 @@ def form(request: PageRequest) -> Response:
 def _build_form(
     connection: Connection, request: PageRequest
 ) -> tuple[MeetingWithGroup | None, MeetingForm]:
-    """Return the meeting that the URL names, if any, and the form to edit or plan one."""
     if "id" in request.path:
         meeting = store.get_meeting(connection, request)
         stored = {**meeting.as_dict(), "manner": "online" if meeting.online else "present"}
@@ -47,7 +45,6 @@ def _build_form(
 
 
 def _save(tx: Change, request: PageRequest) -> int | None:
-    """Save the form and return the meeting's id, or None if the form has errors."""
     meeting, meeting_form = _build_form(tx.connection, request)
     if not meeting_form.accepted():
         return None
@@ -68,7 +65,6 @@ def _save(tx: Change, request: PageRequest) -> int | None:
 
 
 def meeting_page(request: PageRequest) -> Response:
-    """Show a meeting with its petitions, its invitation and its deadline."""
     meeting = store.get_meeting(request.db, request)
     draft, council = papers.invitation_draft(meeting), request.site.council()
     values: dict[str, Any] = {
@@ -94,7 +90,6 @@ def meeting_page(request: PageRequest) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Take the step that the form names, or undo the last one."""
     if "undo" in request.form:
         return _undo(request)
     meeting = run_idempotent(request, lambda tx: _act(tx, request, request.form.get("act", "")))
@@ -102,7 +97,6 @@ def act(request: PageRequest) -> Response:
 
 
 def _act(tx: Change, request: PageRequest, name: str) -> int:
-    """Invite the delegates or change the stage of a meeting."""
     meeting = store.get_meeting(tx.connection, request)
     if name == "invite":
         inviting.invite(tx, request, meeting)
@@ -116,7 +110,6 @@ def _act(tx: Change, request: PageRequest, name: str) -> int:
 
 
 def _undo(request: PageRequest) -> Response:
-    """Undo an action and go back to the meeting, or to the calendar if it no longer exists."""
     store.undo(request, host_views.undo_and_tell)
     try:
         meeting = store.get_meeting(request.db, request)
@@ -126,12 +119,10 @@ def _undo(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send a meeting's invitation, minutes or calendar file."""
     meeting = store.get_meeting(request.db, request)
     return papers.as_download(request, meeting)
 
 
 def my_invitation(request: PageRequest) -> Response:
-    """Send an invited delegate the invitation or the calendar file."""
     meeting = inviting.get_own_meeting(request)
     return papers.as_download(request, meeting, (papers.INVITATION,))

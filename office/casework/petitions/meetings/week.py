@@ -1,8 +1,7 @@
 """The calendar of a week's meetings with voters, by group of delegates or by commune.
 
-A round is the series of meetings with voters before or after one session. The page also lists the
-communes that have no meeting in the round ("missing"), and the past meetings whose petitions are
-not entered yet ("untyped").
+The page also lists the communes that have no meeting in the round ("missing"), and the past
+meetings whose petitions are not entered yet ("untyped").
 """
 
 from contextlib import suppress
@@ -41,7 +40,6 @@ WEEK = timedelta(days=7)
 
 
 def index(request: PageRequest) -> Response:
-    """Show the calendar of a week, or one of the lists of its round."""
     today = request.today
     days, view = week_of(_asked_day(request, today)), request.query.get("view", "")
     result = _read(request, days)
@@ -67,7 +65,6 @@ def index(request: PageRequest) -> Response:
 
 
 def template_helpers(request: PageRequest) -> dict[str, Any]:
-    """Return what `meetings/parts.html` calls."""
     language, today = request.user.language, request.today
     return {
         "look_of": lambda row: look_of(row.state, row.day, today),
@@ -80,7 +77,6 @@ def template_helpers(request: PageRequest) -> dict[str, Any]:
 
 
 def _asked_day(request: PageRequest, today: date) -> date:
-    """Return the day in `?week=`, or today if that is missing or invalid."""
     with suppress(ValueError):
         if (day := date.fromisoformat(request.query.get("week", ""))).year in YEARS:
             return day
@@ -88,7 +84,6 @@ def _asked_day(request: PageRequest, today: date) -> date:
 
 
 def _read(request: PageRequest, days: list[date]) -> dict[str, Any]:
-    """Load the meetings of the week and of its round, and what is still missing."""
     today, places = request.today, gazetteer(request.db)
     week = store.list_meetings(request.db, meetings.c.day.between(days[0], days[-1]))
     latest = select(meetings.c.round).where(meetings.c.day <= days[-1], in_workspace(meetings))

@@ -1,8 +1,7 @@
 """The commune's side: passes a petition up, and applies what the province says about it.
 
-A pass is the record of one such sending. It travels as a package, a message of the document
-exchange. The province sends statuses, which say that it arrived or was refused, and replies, which
-answer or return it; a higher `revision` is newer.
+The province sends statuses, which say that it arrived or was refused, and replies, which answer or
+return it; a higher `revision` is newer.
 """
 
 from msgspec.structs import replace
@@ -47,7 +46,6 @@ def may_pass(petition: Petition) -> bool:
 
 
 def last_pass(connection: Connection, petition: int) -> PetitionPass | None:
-    """Return the latest time that a petition was passed up, if it ever was."""
     query = select(passes).filter_by(petition=petition).order_by(passes.c.id.desc())
     return fetch_first(connection, PetitionPass, query.limit(1))
 
@@ -200,7 +198,6 @@ def _take_return(tx: Change, sent: PetitionPass, reason: str) -> None:
 
 
 def _notify(tx: Change, sent: PetitionPass, key: str) -> None:
-    """Notify whoever passed the petition up, and the committee that follows it."""
     petition = store.load_petition(tx.connection, sent.petition)
     committee = people_of(tx.connection, petition.committee_unit, tx.now)
     link, code = f"{store.PATH}/{sent.petition}", petition.code

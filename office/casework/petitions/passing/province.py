@@ -1,8 +1,4 @@
-"""The province's side: enters a commune's petition, and replies whenever its outcome changes.
-
-Both travel as packages, the messages of the document exchange. An arrival is the record that ties a
-petition to the package in which it came.
-"""
+"""The province's side: enters a commune's petition, and replies whenever its outcome changes."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -69,7 +65,6 @@ class ArrivedPetition(PetitionArrival, frozen=True):
 
 
 def arrival_of(connection: Connection, petition: int) -> ArrivedPetition | None:
-    """Return how a petition arrived from a commune, or None if it did not."""
     return fetch_first(connection, ArrivedPetition, ARRIVALS.where(arrivals.c.petition == petition))
 
 
@@ -203,7 +198,6 @@ def _reply(tx: Change, arrival: ArrivedPetition) -> None:
 
 
 def _fingerprint(answer: PassedAnswer | None, returned: str) -> str:
-    """Return a digest of what a reply says."""
     return sha256(msgspec.json.encode((answer, returned))).hexdigest()
 
 
@@ -268,7 +262,6 @@ def _accepted_answer(connection: Connection, petition: Petition) -> PassedAnswer
 
 
 def _readable(arrival: ArrivedPetition, reply: Reply) -> list[str]:
-    """Return a reply as lines of text for a clerk."""
     if reply.returned:
         return [text("vi", "passing.returned_to", body=arrival.sender_name, reason=reply.returned)]
     if (answer := reply.answer) is None:

@@ -1,8 +1,4 @@
-"""The panel on a petition's page, and the pages that pass it up or return it.
-
-A commune passes a petition up to its province, which may send it back. It travels as a package, a
-message of the document exchange. `subject` is the petition's key, such as `petition:12`.
-"""
+"""The panel on a petition's page, and the pages that pass it up or return it."""
 
 from typing import Any
 
@@ -49,7 +45,6 @@ class _PackageState(Record, frozen=True):
 
 
 def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
-    """Return the values for the panel on a petition's page, or None if it has nothing to show."""
     petition = store.load_petition(request.db, Subject.parse(subject).id)
     if not may(actor_of(request), READ, petition):
         return None
@@ -73,7 +68,6 @@ def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
 
 
 def _last_package(connection: Connection, petition: int) -> _PackageState | None:
-    """Return the state of the last package that this council sent about a petition."""
     sent = commune.last_pass(connection, petition)
     arrival = province.arrival_of(connection, petition)
     id = sent.package if sent else arrival and arrival.reply
@@ -88,7 +82,6 @@ def _get_petition(connection: Connection, request: PageRequest) -> Petition:
 
 
 def pass_up(request: PageRequest) -> Response:
-    """Show or submit the form that passes a petition up to the province."""
     settings = request.site.auth.settings
     petition, superior = _get_petition(request.db, request), superior_of(request.db)
     merged = merged_into(request.db, [petition.id])[petition.id]
@@ -121,7 +114,6 @@ def pass_up(request: PageRequest) -> Response:
 
 
 def send_back(request: PageRequest) -> Response:
-    """Ask for a reason, then return a petition to its commune."""
     petition = _get_petition(request.db, request)
     arrival = or_404(province.arrival_of(request.db, petition.id))
     return confirm_action(
@@ -133,8 +125,6 @@ def send_back(request: PageRequest) -> Response:
 
 
 def retry(request: PageRequest) -> Response:
-    """Queue the last package about a petition again, after it failed to leave."""
-
     def work(tx: Change) -> int:
         id = _get_petition(tx.connection, request).id
         sent = commune.last_pass(tx.connection, id)

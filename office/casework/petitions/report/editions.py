@@ -1,9 +1,4 @@
-"""Finds the reports on a round. While petitions stay open, it is reported on again.
-
-A round is the series of meetings with voters before or after one session. A subject is the key
-under which one report is stored, and an edition is a version of it that was submitted for signing.
-A workspace holds the work of either the council or the National Assembly delegation.
-"""
+"""Finds the reports on a round. While petitions stay open, it is reported on again."""
 
 from urllib.parse import urlencode
 
@@ -30,7 +25,6 @@ def name_of(round: str | None) -> str:
 
 
 def query_of(round: str | None) -> str:
-    """Return the query string that selects a round."""
     return urlencode({"round": name_of(round) or NONE})
 
 
@@ -44,12 +38,10 @@ def fingerprint_of_round(round: str | None) -> str:
 
 
 def rounds_by_fingerprint(connection: Connection) -> dict[str, str | None]:
-    """Map the fingerprint of each round, and of all rounds together, to the round."""
     return {fingerprint_of_round(round): round for round in (None, *rounds(connection))}
 
 
 def serial_of(subject: str) -> int:
-    """Return the serial number at the end of a report's subject."""
     return parse_id(subject.rpartition(":")[2])
 
 
@@ -67,12 +59,10 @@ class Reports:
 
     @property
     def under_way(self) -> Edition | None:
-        """The edition that was submitted and is not issued yet, if any."""
         return next((edition for edition in self.editions if edition.state in UNISSUED), None)
 
     @property
     def next_subject(self) -> str:
-        """The subject that a new report would get."""
         serial = max((serial_of(edition.subject) for edition in self.editions), default=0)
         return f"{self._prefix}{serial + 1}"
 

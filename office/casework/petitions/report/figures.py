@@ -1,9 +1,7 @@
 """Counts petitions for the report.
 
 A figure is one count. It is defined by filters of the list of petitions, so that it can link to
-exactly its rows. A dimension is a column to count by. A round is the series of meetings with voters
-before or after one session. A petition is counted unless it was merged, split or moved to the
-register of letters.
+exactly its rows. A dimension is a column to count by.
 """
 
 from collections import Counter
@@ -61,8 +59,6 @@ INTAKE: dict[str, Filters] = {
 
 
 class ReportRow(Struct):
-    """A row of a table, with a count for each result."""
-
     label: str
     filters: Filters
     counts: Counter[str] = field(default_factory=Counter)
@@ -142,8 +138,6 @@ class Figures:
         return text(self.language, "report.unknown")
 
     def _naming(self, dimension: str) -> Callable[..., ReportRow]:
-        """Return a function that makes the empty row for a value of a dimension."""
-
         def named(value: str) -> ReportRow:
             worded = dimension == "level" and value in tuple(Level)
             label = text(self.language, f"petitions.level_{value}") if worded else value
@@ -189,7 +183,6 @@ def _count(groups: Sequence[_Group], filters: Filters) -> int:
 
 
 def sum_of(lines: Sequence[ReportRow], language: str) -> ReportRow:
-    """Return the row of totals below these rows."""
     return ReportRow(
         text(language, "report.sum"), {}, sum((line.counts for line in lines), Counter())
     )

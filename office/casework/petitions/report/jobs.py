@@ -1,7 +1,4 @@
-"""Ends the submissions of a report on petitions that an earlier release left in the queue.
-
-A round is the series of meetings with voters before or after one session.
-"""
+"""Ends the submissions of a report on petitions that an earlier release left in the queue."""
 
 from msgspec import Struct
 

@@ -1,9 +1,6 @@
 """Words the report to the session: the clerk's passages around sentences made from the figures.
 
-The figures are counts of petitions, and the facts are the generated sentences and tables. A round
-is the series of meetings with voters before or after one session. A subject is the key under which
-one report is stored, and an edition is a version of it that was submitted for signing. A draft's
-`lacks` is the catalogue key of the reason why it cannot be submitted.
+A draft's `lacks` is the catalogue key of the reason why it cannot be submitted.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -57,7 +54,6 @@ _figure = partial(format_number, OFFICIAL)
 
 
 def share(part: int, whole: int) -> str:
-    """Format a part of a whole as a percentage."""
     return format_percent(hundredths(part, whole))
 
 
@@ -115,7 +111,6 @@ def _proposed(
 
 
 def text_of(passages: Mapping[str, str]) -> str:
-    """Join an opening, an assessment and proposals into the text around the facts."""
     lines = [passages.get("opening", ""), FACTS_HERE]
     filled = (name for name in ("assessment", "proposals") if passages.get(name))
     for numeral, name in zip(("IV", "V"), filled, strict=False):
@@ -128,7 +123,6 @@ def _heading(numeral: str, part: str) -> Paragraph:
 
 
 def _facts(figures: Figures) -> Iterator[Block]:
-    """Yield the report's three counted parts: intake, answers and results."""
     summary, fields = figures.summary(), figures.by("field")
     yield Paragraph(say("report.paper_as_of", day=format_value(figures.today)))
     yield _heading("I", "intake")
@@ -142,7 +136,6 @@ def _facts(figures: Figures) -> Iterator[Block]:
 
 
 def _format_summary(key: str, summary: Mapping[str, int], **more: str) -> str:
-    """Fill a sentence of the catalogue with the summary's figures."""
     return say(key, **{name: _figure(count) for name, count in summary.items()}, **more)
 
 
@@ -160,7 +153,6 @@ def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
 
 
 def _intake(summary: Mapping[str, int], levels: Sequence[ReportRow]) -> Iterator[Block]:
-    """Yield the paragraphs on what was received, merged and split, and on the levels."""
     steps = [
         _format_summary(f"report.paper_{value}", summary)
         for value in ("merged", "split", "moved")
@@ -179,7 +171,6 @@ def _intake(summary: Mapping[str, int], levels: Sequence[ReportRow]) -> Iterator
 
 
 def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
-    """Yield the paragraphs on what was answered in time, and on who still owes answers."""
     undated = summary["answered"] - summary["on_time"] - summary["late"]
     sentences = [
         _format_summary(
@@ -198,7 +189,6 @@ def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
 
 
 def _results(summary: Mapping[str, int], fields: Sequence[ReportRow]) -> Iterator[Block]:
-    """Yield a paragraph for each result, with its count and share."""
     whole = sum_of(fields, OFFICIAL)
     if whole.total:
         yield Paragraph(_format_summary("report.paper_results", summary))
@@ -220,8 +210,6 @@ def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
 
 
 def _table(dimension: str, lines: Sequence[ReportRow]) -> Table:
-    """Build the table of results by one dimension, with a row of totals."""
-
     def cells(place: object, line: ReportRow) -> tuple[str, ...]:
         counts = (line.total, *(line.counts[result] for result in RESULTS))
         return (str(place), line.label, *map(_figure, counts))

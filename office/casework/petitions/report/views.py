@@ -1,8 +1,4 @@
-"""The figures on a page, each a link to its list, and the report's files.
-
-A figure is a count of petitions, and a dimension is a column to count by. A round is the series of
-meetings with voters before or after one session.
-"""
+"""The figures on a page, each a link to its list, and the report's files."""
 
 from functools import partial
 
@@ -46,12 +42,10 @@ def get_round(request: PageRequest) -> str | None:
 
 
 def round_label(language: str, round: str | None) -> str:
-    """Return a round's label, also for all rounds and for petitions without one."""
     return round or text(language, "report.every_round" if round is None else "report.no_round")
 
 
 def page(request: PageRequest) -> Response:
-    """Show a round's figures, broken down by the dimension in `?by=`."""
     language, by = request.user.language, request.query.get("by", "")
     by = by if by in DIMENSIONS else DIMENSIONS[0]
     round = get_round(request)
@@ -70,7 +64,6 @@ def page(request: PageRequest) -> Response:
 
 
 def _template_helpers(language: str, round: str | None) -> dict[str, object]:
-    """Return the links, labels and functions that the template needs."""
     scope = {} if round is None else {"round": round}
     links = {name: list_link(**scope, **filters) for name, filters in figures.STANDING.items()}
     links |= {name: whole_link(**scope, **filters) for name, filters in figures.INTAKE.items()}
@@ -88,7 +81,6 @@ def _template_helpers(language: str, round: str | None) -> dict[str, object]:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send the figures as a workbook, or the draft report as a PDF or Word file."""
     kind = request.query.get("kind", "pdf")
     if kind not in (*MAKERS, "xlsx"):
         raise NotFound
@@ -126,7 +118,6 @@ def _note(request: PageRequest, round: str | None) -> str:
 
 
 def redirect_to_paper(request: PageRequest) -> Response:
-    """Redirect to the round's last submitted report, or else to its first."""
     reports = Reports(request.db, fingerprint_of_round(get_round(request)))
     subject = reports.last.subject if reports.last else reports.next_subject
     return request.redirect(paper_path(subject))

@@ -1,7 +1,4 @@
-"""Every table of the report as a sheet of one workbook.
-
-A figure is a count of petitions, and a dimension is a column to count by.
-"""
+"""Every table of the report as a sheet of one workbook."""
 
 from functools import partial
 from typing import Any
@@ -26,7 +23,6 @@ WHOLES = {
 
 
 def sheets_of(figures: Figures) -> Sheets:
-    """Return headings and rows by the name of their sheet."""
     t = partial(text, figures.language)
     counts = [t("report.total"), *(result_label(figures.language, result) for result in RESULTS)]
     sums = figures.summary()
@@ -46,7 +42,6 @@ def sheets_of(figures: Figures) -> Sheets:
 
 
 def as_workbook(title: str, note: str, sheets: Sheets) -> bytes:
-    """Write sheets to an Excel file, each under the same title and note."""
     from office.kit.export import Export, as_sheets
 
     return as_sheets({name: Export(title, note, *sheet) for name, sheet in sheets.items()})

@@ -1,8 +1,4 @@
-"""Finds the petitions that wait for a letter, body by body, and loads submitted letters.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. It is
-submitted for signing, and then issued. A central body belongs to the national government.
-"""
+"""Finds the petitions that wait for a letter, body by body, and loads submitted letters."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -158,12 +154,10 @@ def is_outdated(kind: str, petition: ListedPetition) -> bool:
 
 
 def select_letters() -> Select[Any]:
-    """Select the columns of `SubmittedLetter`."""
     count = select(func.count()).where(lines.c.transfer == transfers.c.id).scalar_subquery()
     facts = outgoing.c["subject", "state", "notation", "day", "reason", "pdf", "docx", "signer"]
     return select(transfers, *facts, count.label("named")).join_from(transfers, outgoing)
 
 
 def find_letter(connection: Connection, paper: int) -> SubmittedLetter | None:
-    """Return the letter that an outgoing paper is, or None if it is another kind of paper."""
     return fetch_first(connection, SubmittedLetter, select_letters().where(transfers.c.id == paper))

@@ -1,10 +1,4 @@
-"""Keeps which petitions the office has chosen for a letter, from its draft on.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. Its
-subject is the key under which its paper is stored, and an edition is a version of it that was
-submitted for signing. A workspace holds the work of either the council or the National Assembly
-delegation.
-"""
+"""Keeps which petitions the office has chosen for a letter, from its draft on."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -77,7 +71,6 @@ def open_choice(connection: Connection, kind: Kind, waiting: Sequence[Petition])
 
 
 def save_choice(tx: Change, choice: LetterChoice, chosen: Sequence[Petition]) -> LetterChoice:
-    """Store a letter's draft with the chosen petitions, and return it."""
     choice = replace(choice, petitions=tuple(row.id for row in chosen))
     values: dict[str, Any] = asdict(choice) | {"petitions": list(choice.petitions)}
     if tx.connection.scalar(select(choices.c.id).filter_by(id=choice.id)):

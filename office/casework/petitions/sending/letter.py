@@ -1,8 +1,4 @@
-"""The page that follows up a submitted letter: its petitions, links and day of receipt.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A link
-is a secret URL with which a body answers without an account.
-"""
+"""The page that follows up a submitted letter: its petitions, links and day of receipt."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -55,7 +51,6 @@ LINK_PANEL = LinkPanel(LINKS, mail.OUTBOX, "answering.notice_link", _link_target
 def page(
     request: PageRequest, links: dict[str, Any] | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show a submitted letter with its petitions, its warnings and its links."""
     links = links or LINK_PANEL.context(request)
     letter = _get_letter(request.db, request)
     rows = batches.petitions_in_letter(request.db, letter.id)
@@ -78,7 +73,6 @@ def page(
 def outdated_petitions(
     letter: SubmittedLetter, rows: Sequence[ListedPetition]
 ) -> list[ListedPetition]:
-    """Return the petitions that keep a waiting letter from being issued."""
     waits = letter.state in papers.UNISSUED
     return [row for row in rows if waits and batches.is_outdated(letter.kind, row)]
 
@@ -88,7 +82,6 @@ def warnings_about(
     letter: SubmittedLetter,
     rows: Sequence[ListedPetition],
 ) -> Iterator[str]:
-    """Yield the reasons why a letter cannot be issued, or will not reach its body."""
     t, auth = partial(text, request.user.language), request.site.auth
     if letter.state not in (*papers.UNISSUED, papers.State.ISSUED):
         return
@@ -116,7 +109,6 @@ def _declined(connection: Connection, letter: SubmittedLetter) -> dict[int, Decl
 
 
 def act(request: PageRequest) -> Response:
-    """Note the letter's delivery, or pass the form to the panel of links."""
     try:
         if request.form.get("act") == "deliver":
             return _note_delivery(request)

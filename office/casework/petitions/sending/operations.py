@@ -1,9 +1,4 @@
-"""What happens to a letter's petitions when it is submitted, issued, delivered or annulled.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A link
-is a secret URL with which a body answers without an account. A mark is a fingerprint of what the
-letter says about a petition.
-"""
+"""What happens to a letter's petitions when it is submitted, issued, delivered or annulled."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -54,7 +49,6 @@ def submitted(
 
 
 def note_letter(tx: Change, paper: int, kind: Kind, rows: Sequence[Petition]) -> None:
-    """Store a letter's addressee, and its petitions with their fingerprints."""
     first, central = rows[0], rows[0].level == Level.CENTRAL
     to = {"addressee": addressee_of(tx.connection, first.body, central), "central": central}
     tx.insert(transfers, id=paper, kind=kind, body=first.body, unit=first.unit, **to)

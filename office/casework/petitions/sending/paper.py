@@ -1,9 +1,4 @@
-"""Words a letter: the office's template, and the petitions in an annex.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
-choice is the set of petitions picked for it, and an edition is a version of it that was submitted
-for signing. A round is the series of meetings with voters before or after one session.
-"""
+"""Words a letter: the office's template, and the petitions in an annex."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -42,7 +37,6 @@ from office.text.official.document import Annex, Signer, Table
 
 
 def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the letter with this key, or None if it is unknown or forbidden."""
     actor, t = actor_of(request), partial(text, request.user.language)
     if not may(actor, READ_PAPERS, {}):
         return None
@@ -88,7 +82,6 @@ def build_letter(
     council: str,
     today: date,
 ) -> AssembledPaper:
-    """Return a letter with its edits, for those who may send petitions."""
     draft = word_letter(connection, choice, rows, council, today)
     return build_paper(connection, choice.subject, draft, council)
 
@@ -100,7 +93,6 @@ def word_letter(
     council: str,
     today: date,
 ) -> PaperDraft:
-    """Word a letter from the office's template, with the petitions in an annex."""
     words, kind = WORDING.read(connection), choice.kind
     to = addressee_of(connection, choice.body, choice.central)
     template = words["central" if choice.central and kind is Kind.TRANSFER else kind]
@@ -146,7 +138,6 @@ def _values(
     council: str,
     today: date,
 ) -> dict[str, str]:
-    """Return the values of the template's placeholders."""
     code = deadline_code(Level.CENTRAL if choice.central else Level.PROVINCE)
     rule = rule_on(load_deadlines(connection).rules, code, today)
     rounds = dict.fromkeys(name[:1].lower() + name[1:] for name in _rounds(connection, rows, today))
@@ -162,7 +153,6 @@ def _values(
 
 
 def _table(connection: Connection, kind: Kind, rows: Sequence[Petition]) -> Table:
-    """Build the annex: each petition with its places, and its helpers or its missed deadline."""
     merged = merged_into(connection, [row.id for row in rows])
     papers = select(outgoing).where(outgoing.c.id.in_({entry.transfer for entry in rows} - {None}))
     numbers = {entry.id: entry.notation for entry in connection.execute(papers)}

@@ -1,8 +1,4 @@
-"""Which petitions a letter names, and how the office words its letters.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
-central body belongs to the national government.
-"""
+"""Which petitions a letter names, and how the office words its letters."""
 
 from datetime import date
 

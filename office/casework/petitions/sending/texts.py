@@ -1,9 +1,4 @@
-"""The office's own words for its letters, with placeholders in square brackets.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
-central body belongs to the national government, and the delegation is the province's National
-Assembly delegation.
-"""
+"""The office's own words for its letters, with placeholders in square brackets."""
 
 from sqlalchemy import Connection
 

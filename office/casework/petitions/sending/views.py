@@ -1,8 +1,4 @@
-"""The pages that list the petitions waiting for a letter, make a letter, and edit the templates.
-
-A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
-batch is the petitions that one letter would name. To submit a letter is to hand it in for signing.
-"""
+"""The pages that list the petitions waiting for a letter, make a letter, and edit the templates."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -66,7 +62,6 @@ class AddressForm(Form):
 
 
 def overview(request: PageRequest) -> Response:
-    """Show the petitions that wait for a letter, the letters being signed, and past letters."""
     today = request.today
     letters = (
         batches.select_letters()
@@ -94,7 +89,6 @@ def overview(request: PageRequest) -> Response:
 
 
 def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
-    """Return whether any petition of a letter has changed since the letter was made."""
     return any(
         batches.is_outdated(kind, row) for row in batches.petitions_in_letter(connection, letter)
     )
@@ -115,7 +109,6 @@ def _addresses(
 
 
 def submit_all(request: PageRequest) -> Response:
-    """Start a job that submits a letter of transfer to each body with waiting petitions."""
     if needs_substitute(request):
         raise UserError("paperwork.substitute_needs_reason")
     sender = sender_of(request)
@@ -211,7 +204,6 @@ def _choose(
 
 
 def wording_page(request: PageRequest) -> Response:
-    """Show or save the office's letter templates and reminder days."""
     language = request.user.language
     stored = WORDING.read(request.db) | chosen_days(request.db)
     form = WordingForm(language, request.form or None, stored)
@@ -230,12 +222,10 @@ def _count_unsent(day: date) -> Select[int]:
 
 
 def count(request: PageRequest) -> int:
-    """Count the petitions that wait for a letter of transfer."""
     return request.db.execute(_count_unsent(request.today)).scalar_one()
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if petitions wait for a letter of transfer."""
     if may(actor_of(request), KEEP, None) and (waiting := count(request)):
         title = text(request.user.language, "sending.todo", count=waiting)
         yield Todo(title=title, path=PATH, act=text(request.user.language, "sending.make_transfer"))

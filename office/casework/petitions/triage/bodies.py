@@ -1,8 +1,4 @@
-"""Finds the body that does today what an earlier decision gave to another.
-
-A body is an agency that answers petitions. A decision is a clerk's choice of that body. A merged
-body's heir is the unit that it went into. A field is a policy area, such as transport.
-"""
+"""Finds the body that does today what an earlier decision gave to another."""
 
 from datetime import date
 
@@ -27,8 +23,6 @@ _FORMER_DEPARTMENTS = {
 
 
 class CurrentBodies:
-    """Translates the names of bodies into the names that they have on a day."""
-
     def __init__(self, connection: Connection, directory: Directory, day: date) -> None:
         self._directory, self._day = directory, day
         merged = connection.execute(select(mergers).where(mergers.c.day <= day))
@@ -60,7 +54,6 @@ class CurrentBodies:
         return self.name(usual_body)
 
     def of_place(self, commune: int | None, place: str) -> str:
-        """Return the People's Committee of the voters' commune."""
         places = self._directory.places
         known = places.by_id.get(commune or 0)
         title = places.on(known, self._day).title if known else place

@@ -50,7 +50,6 @@ def question(request: PageRequest) -> Response:
 
 
 def _save_question(request: PageRequest, words: str, tx: Change) -> int:
-    """Store a question, notify the group's members, and return the petition's id."""
     petition = queue.get_unsent_petition(tx.connection, request)
     values = {"owner": tx.by.actor, "day": localtime(tx.now).date(), "question": words, "reply": ""}
     tx.connection.execute(questions.delete().filter_by(petition=petition.id))
@@ -80,7 +79,6 @@ def reply(request: PageRequest) -> Response:
 
 
 def _save_reply(request: PageRequest, words: str, tx: Change) -> int:
-    """Store a reply, notify whoever asked, and return the petition's id."""
     petition, asked = _get_petition(tx.connection, request)
     tx.connection.execute(questions.update().filter_by(petition=petition.id).values(reply=words))
     if asked.owner != tx.by.actor:
@@ -116,6 +114,5 @@ def _group_of(connection: Connection, request: PageRequest, petition: Petition) 
 
 
 def _members(connection: Connection, request: PageRequest, group: Unit | None) -> list[str]:
-    """Return the people who hold a post in the group today."""
     query = select(post.c.person).join(unit).where(post_is_staffed(localtime(request.now).date()))
     return list(connection.scalars(query.where(unit.c.id == group.id).distinct())) if group else []

@@ -1,8 +1,7 @@
 """Words that point to a level or a body in every province; a council's own are in its fields.
 
-A level says which tier of government is competent. A body is an agency that answers petitions. Each
-table pairs a phrase with what it suggests. `LETTER` finds complaints and denunciations, which are
-not petitions. Marks are diacritics.
+Each table pairs a phrase with what it suggests. `LETTER` finds complaints and denunciations, which
+are not petitions. Marks are diacritics.
 """
 
 from office.casework.petitions.rules import Level
@@ -10,7 +9,6 @@ from office.casework.petitions.triage.phrases import parse_phrases
 
 
 def _cues(lists: dict[str, str]) -> tuple[tuple[str, str], ...]:
-    """Turn lists of phrases by meaning into pairs of phrase and meaning."""
     return tuple(
         (value, meaning) for meaning, words in lists.items() for value in parse_phrases(words)
     )

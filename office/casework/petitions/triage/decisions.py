@@ -1,7 +1,6 @@
 """The council's earlier decisions, and an index that finds those on similar petitions.
 
-A decision is how a clerk classified a petition: the competent level of government, the policy area
-(field) and the agency that answers (body). A precedent is a decision on a similar text.
+A precedent is a decision on a similar text.
 """
 
 from collections import Counter, defaultdict
@@ -78,7 +77,6 @@ class DecisionIndex:
         self._by_topic: dict[tuple[str, str], dict[frozenset[str], Decision]] = defaultdict(dict)
 
     def add(self, decision: Decision) -> None:
-        """Index a decision by its pairs of words, its field and its level."""
         pairs, position = word_pairs(decision.text), len(self._entries)
         self._entries.append((decision, pairs))
         for pair in pairs:
@@ -119,5 +117,4 @@ def word_pairs(text: str) -> frozenset[str]:
 
 
 def is_same_wording(pairs: frozenset[str], other: frozenset[str]) -> bool:
-    """Return whether two texts share so many pairs of words that they count as copies."""
     return 2 * len(pairs & other) >= SAME * (len(pairs) + len(other))

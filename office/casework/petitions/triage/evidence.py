@@ -1,8 +1,6 @@
 """Collects the evidence for which level of government and which agency should answer a petition.
 
-The lead body is that agency. A field is a policy area, such as transport. A decision is how a clerk
-classified an earlier petition. A precedent is a decision on a similar text, and a copy is one on
-nearly the same words. `rules.py` says which kinds of evidence may be shown.
+`rules.py` says which kinds of evidence may be shown.
 """
 
 from collections import Counter
@@ -43,8 +41,6 @@ class Vocabulary(Struct, frozen=True, kw_only=True, cache_hash=True):
 
 
 class Matches(Struct, frozen=True, kw_only=True):
-    """What was found in a text; each `meaning` is a field, a level or a body."""
-
     fields: list[PhraseMatch]
     addressed: list[PhraseMatch]
     kept_by: list[PhraseMatch]
@@ -63,7 +59,6 @@ class Evidence(NamedTuple):
 
 @lru_cache(maxsize=1024)
 def find_matches(vocabulary: Vocabulary, text: str) -> Matches:
-    """Find the phrases in a text that point to a field, a level or a body."""
     find = TokenizedText(text).find
     addressed = [match for match in find(cues.ADDRESSED) if match.meaning]
     if addressed and vocabulary.own_level == Level.COMMUNE:

@@ -1,8 +1,6 @@
 """The forms with which a clerk classifies a petition or asks what it means.
 
-A level says which tier of government is competent. A body is an agency that answers petitions. A
-field is a policy area, such as transport. `LETTER` is chosen for a complaint or denunciation, which
-is not a petition.
+`LETTER` is chosen for a complaint or denunciation, which is not a petition.
 """
 
 from office.casework.petitions.rules import Level

@@ -121,5 +121,4 @@ def _without_overlaps(phrase_matches: Iterable[PhraseMatch]) -> list[PhraseMatch
 
 
 def parse_phrases(keywords: str) -> list[str]:
-    """Return the phrases of a list that somebody typed."""
     return [value.strip() for value in re.split(r"[,;\n]| - ", keywords) if value.strip()]

@@ -39,7 +39,6 @@ class Progress(NamedTuple):
 
     @classmethod
     def of(cls, request: PageRequest) -> Progress:
-        """Read the progress from the form or the URL."""
         sent = request.form or request.query
         ids = parse_ids(sent.get("only", "").split(",")[:MOST_CHOSEN])
         return cls(parse_id(sent.get("settled", "")), ",".join(map(str, ids)))
@@ -49,7 +48,6 @@ class Progress(NamedTuple):
         return f"settled={max(self.settled + step, 0)}" + (self.only and f"&only={self.only}")
 
     def next_after(self, connection: Connection, petition: int) -> Petition | None:
-        """Return the next waiting petition after this id, if there is one."""
         later = select(petitions).where(self._pile(), petitions.c.id > petition)
         return fetch_first(connection, Petition, later.order_by(petitions.c.id).limit(1))
 
@@ -60,7 +58,6 @@ class Progress(NamedTuple):
         return Position(self.settled + before, self.settled + left)
 
     def left(self, connection: Connection) -> int:
-        """Count the petitions that still wait."""
         return connection.execute(select(func.count()).where(self._pile())).scalar_one()
 
     def _pile(self) -> ColumnElement[bool]:
@@ -82,12 +79,10 @@ def get_unsent_petition(connection: Connection, request: PageRequest) -> Petitio
 
 
 def waiting(request: PageRequest) -> int:
-    """Count the petitions that wait to be classified."""
     return Progress().left(request.db)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if petitions wait to be classified."""
     if may_see(request.site, request.user, PILE) and (left := waiting(request)):
         language = request.user.language
         title, action = text(language, "triage.todo", count=left), text(language, "triage.title")

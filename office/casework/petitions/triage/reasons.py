@@ -1,9 +1,4 @@
-"""Says in sentences why a suggestion is made, how often its kind was right, and what to check.
-
-A suggestion names the competent level of government or the agency that should answer a petition
-(the lead body). A guess holds all suggestions for one petition. A kind of evidence is one way to
-suggest who should answer a petition, such as by keywords or by similar petitions.
-"""
+"""Says in sentences why a suggestion is made, how often its kind was right, and what to check."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial

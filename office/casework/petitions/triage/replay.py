@@ -1,9 +1,7 @@
 """Checks the suggestions on the council's own decisions, each predicted from those before it.
 
-A decision is the level of government and the agency (lead body) that a clerk chose for a petition.
-A kind of evidence is one way to suggest who should answer a petition, such as by keywords or by
-similar petitions. A trial notes which kinds were right about one decision, and a track record sums
-up a kind's trials. Decisions on nearly the same text share a `wording` number.
+A trial notes which kinds were right about one decision, and a track record sums up a kind's trials.
+Decisions on nearly the same text share a `wording` number.
 """
 
 from collections.abc import Mapping
@@ -37,8 +35,6 @@ class Tally(NamedTuple):
 
 
 class Replay(Struct, frozen=True):
-    """How well each kind of evidence predicted the council's own decisions."""
-
     index: DecisionIndex
     level_records: Records
     body_records: dict[str, Records]  # by level
@@ -109,8 +105,6 @@ def _predict_each(
 
 
 def _predict(case: Case, decision: Decision, wording: int) -> _Replayed:
-    """Compare what each kind of evidence suggests with what was decided."""
-
     def trial(found: Mapping[Kind, Evidence], decided: str) -> Trial:
         return Trial(wording, {kind: evidence.value == decided for kind, evidence in found.items()})
 
@@ -142,5 +136,4 @@ def _outcome(trial: Trial, records: Records) -> bool | None:
 
 
 def _tally(outcomes: list[bool | None]) -> Tally:
-    """Count the cases, those with a suggestion (not None), and those where it was right."""
     return Tally(len(outcomes), len(outcomes) - outcomes.count(None), outcomes.count(True))

@@ -1,8 +1,7 @@
 """Decides which kinds of evidence have been right often enough to be shown.
 
-A kind of evidence is one way to suggest who should answer a petition, such as by keywords or by
-similar petitions. Each is tested by replaying the council's earlier decisions. A `presumed` kind is
-shown until it fails; any other must first be proven.
+Each is tested by replaying the council's earlier decisions. A `presumed` kind is shown until it
+fails; any other must first be proven.
 """
 
 from collections import Counter
@@ -47,8 +46,6 @@ class Standing(StrEnum):
 
 
 class TrackRecord(NamedTuple):
-    """How often a kind of evidence was right, and whether it may be shown."""
-
     right: int
     cases: int
     standing: Standing

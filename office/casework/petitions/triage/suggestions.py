@@ -1,8 +1,6 @@
 """Suggests the level of government, the agency and the policy area (field) for a petition.
 
-The lead body is the agency that should answer. A kind of evidence is one way to suggest who should
-answer a petition, such as by keywords or by similar petitions. A kind is used only if its record on
-the council's earlier decisions is good. A precedent is such a decision on a similar text.
+A kind is used only if its record on the council's earlier decisions is good.
 """
 
 from collections import defaultdict
@@ -78,7 +76,6 @@ class Guesser:
 
     @cached_property
     def replay(self) -> Replay:
-        """The track record of each kind of evidence on the earlier decisions."""
         return replay(self._vocabulary, self._decisions)
 
     def guess(
@@ -128,12 +125,10 @@ class Guesser:
         )
 
     def usual_body(self, field: str) -> str:
-        """Return who answers for a field according to the council's list."""
         subject = self.directory.fields.get(normalize_text(field))
         return self._bodies.of_field(subject.body if subject else "")
 
     def known_bodies(self) -> set[str]:
-        """Return the names that a clerk may want to type."""
         return {
             *(unit.name for unit in self.units if unit.kind != "group"),
             *(decision.body for decision in self._decisions),
@@ -171,7 +166,6 @@ class Guesser:
         )
 
     def _case(self, text: str, place: Mapping[str, Any], without: int) -> Case:
-        """Collect a text's phrases and precedents."""
         index = self.replay.index
         return Case(
             self._vocabulary,

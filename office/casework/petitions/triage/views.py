@@ -1,8 +1,6 @@
 """The pages on which a clerk classifies petitions, one at a time.
 
-The clerk chooses the competent level of government, the policy area (field) and the agency that
-answers (body). The guess is the program's suggestion for these. `LETTER` is chosen for a complaint
-or denunciation, which belongs in another register.
+`LETTER` is chosen for a complaint or denunciation, which belongs in another register.
 """
 
 from functools import partial
@@ -37,7 +35,6 @@ from office.kit.tabular.words import normalize_text
 
 
 def next_page(request: PageRequest) -> Response:
-    """Show the next petition of the queue, or the page that ends it."""
     progress = queue.Progress.of(request)
     if petition := progress.next_after(request.db, parse_id(request.query.get("after", ""))):
         return _render_page(request, petition)
@@ -46,12 +43,10 @@ def next_page(request: PageRequest) -> Response:
 
 
 def petition_page(request: PageRequest) -> Response:
-    """Show the petition that the URL names, for classifying."""
     return _render_page(request, queue.get_unsent_petition(request.db, request))
 
 
 def accuracy(request: PageRequest) -> Response:
-    """Show how often the suggestions matched the council's decisions."""
     replay = Guesser(request.db, localtime(request.now).date()).replay
     return render(request, "triage/accuracy.html", replay=replay, required=REQUIRED_PERCENT)
 
@@ -87,7 +82,6 @@ def _has_stale_body(request: PageRequest) -> bool:
 
 
 def _classify(request: PageRequest, form: TriageForm, tx: Change) -> int:
-    """Save the level, field and bodies, and return the petition's id."""
     petition, sent = queue.get_unsent_petition(tx.connection, request), form.data
     tx.expect(petitions, petition.id, parse_id(request.form.get("seen", "")))
     directory = Directory(tx.connection)
@@ -97,14 +91,11 @@ def _classify(request: PageRequest, form: TriageForm, tx: Change) -> int:
 
 
 def _next_path(request: PageRequest, petition: int) -> str:
-    """Return the URL of the next petition after this one is settled."""
     progress = queue.Progress.of(request).query(1)
     return f"{queue.PILE}?after={petition}&{progress}&done={submission_key(request)}"
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo a classification and go back to its petition."""
-
     def take_back(tx: Change) -> int:
         revision = _decision(tx.connection, request, request.form.get("undo", ""))
         if revision is None:
@@ -144,7 +135,6 @@ def _render_page(
     form: TriageForm | None = None,
     refusal: UserError | None = None,
 ) -> Response:
-    """Render a petition with the guess, or with a rejected form."""
     guesser, language = Guesser(request.db, localtime(request.now).date()), request.user.language
     back = select(declined).filter_by(petition=petition.id).order_by(declined.c.id)
     refusing = fetch_all(request.db, DeclinedPetition, back)
@@ -198,7 +188,6 @@ def _initial_values(petition: Petition, guess: Guess) -> dict[str, str]:
 
 
 def _form_values(request: PageRequest, form: TriageForm, guess: Guess) -> dict[str, str]:
-    """Return the submitted values, with the body proposed anew if the level was changed."""
     values = {name: request.form.get(name, "") for name in form.fields}
     if values["level"] not in LEVELS:
         return values | {"level": ""}
@@ -210,7 +199,6 @@ def _form_values(request: PageRequest, form: TriageForm, guess: Guess) -> dict[s
 def _offered(
     guesser: Guesser, guess: Guess, values: dict[str, str], declining: set[str]
 ) -> dict[str, object]:
-    """Return the levels, fields and bodies that the form offers."""
     subjects = guesser.directory.fields.values()
     names = sorted((subject.name for subject in subjects), key=normalize_text)
     return {
@@ -241,7 +229,6 @@ def _field_bodies(guesser: Guesser, field: str, declining: set[str]) -> dict[Lev
 
 
 def _page_context(request: PageRequest, petition: Petition) -> dict[str, object]:
-    """Return the queue's progress, a likely duplicate, the office's question and the deadlines."""
     deadlines, today, language = (
         load_deadlines(request.db),
         localtime(request.now).date(),

@@ -18,7 +18,6 @@ from office.planning.invitations.tables import keys as invitation_keys
 
 
 def repeat_api_keys(offices: Offices) -> Iterator[Finding]:
-    """Revoke the keys with the same digest."""
     is_revoked = api_keys.c.revoked_on.is_not(None)
     rows = offices.theirs(*api_keys.c["digest", "revoked_on"], where=is_revoked)
     revoked = {row.digest: row.revoked_on for row in rows}
@@ -30,7 +29,6 @@ def repeat_api_keys(offices: Offices) -> Iterator[Finding]:
 
 
 def repeat_links(offices: Offices) -> Iterator[Finding]:
-    """Revoke the links of bodies and of guests."""
     for links in (TASK_LINKS, PETITION_LINKS, CASE_LINKS):
         yield from _repeat_body_links(offices, links)
     valid = invitation_keys.c.expires_at > offices.now
@@ -59,7 +57,6 @@ def _repeat_body_links(offices: Offices, links: Links) -> Iterator[Finding]:
 
 
 def repeat_calendars(offices: Offices) -> Iterator[Finding]:
-    """End the secret addresses of calendars."""
     for feeds in (meeting_feeds, task_feeds):
         for feed in offices.deleted(feeds.c.person, feeds.c.digest):
             with offices.change() as tx:
@@ -68,7 +65,6 @@ def repeat_calendars(offices: Offices) -> Iterator[Finding]:
 
 
 def repeat_permits(offices: Offices) -> Iterator[Finding]:
-    """Withdraw the permits to see denouncers."""
     for permit in offices.deleted(permits.c.id):
         with offices.change() as tx:
             tx.delete(permits, permit.id)

@@ -62,7 +62,6 @@ def later_backups(backup: Path) -> list[Path]:
 
 @contextmanager
 def open_backup(backup: Path, key: Key | None) -> Iterator[Place]:
-    """Yield a backup of any kind as a folder."""
     with unpacked(backup, key) as whole, TemporaryDirectory(prefix="nghitruong-") as scratch:
         if not whole.is_dir():
             read_back(whole, Path(scratch))

@@ -23,7 +23,6 @@ _STRICTNESS = {rule.value: at for at, rule in enumerate(Offline)}
 
 
 def paper_titles(connection: Connection) -> dict[str, str]:
-    """Return the title of each document, by the subject under which findings name it."""
     return {_subject(row): row.title for row in connection.execute(select(documents))}
 
 

@@ -92,14 +92,12 @@ def _lesser(table: Table, ours: Row[Any], later: Row[Any]) -> dict[str, object] 
 
 
 def _same_delegates(offices: Offices) -> dict[int, str]:
-    """Return by mandate those who are provably the same delegate in both offices."""
     columns, knows = mandates.c["id", "person"], offices.knows(mandates)
     both = set(offices.ours(*columns)) & set(offices.theirs(*columns))
     return {row.id: row.person for row in both if knows(row.id)}
 
 
 def repeat_suspensions(offices: Offices) -> Iterator[Finding]:
-    """Enter the suspensions that the staged office lacks."""
     same, changed = set(_same_delegates(offices).values()), offices.changed_there(suspension)
     known = {(row.person, row.first_day) for row in offices.ours(*suspension.c)}
     for row in offices.theirs(*suspension.c):

@@ -69,8 +69,6 @@ _PUBLISHED = stored.c.state == State.PUBLISHED
 
 
 class _Shown(NamedTuple):
-    """A kind of thing on the portal."""
-
     read: Callable[[Connection, int], Mapping[Any, object]]  # what the public sees, by id
     path: str  # of one of them, with `{}` for its id
     take_off: Callable[[Change, Any], None]
@@ -82,7 +80,6 @@ def _path(kind: str, key: str) -> str:
 
 
 def page_titles(connection: Connection) -> dict[str, str]:
-    """Return the title of each withdrawn edition, by the subject under which findings name it."""
     query = select(*stored.c["kind", "key", "title"]).filter_by(state=State.WITHDRAWN)
     return {_path(kind, key): title for kind, key, title in connection.execute(query)}
 
@@ -108,7 +105,6 @@ def repeat_withdrawals(offices: Offices) -> Iterator[Finding]:
 
 
 def repeat_modules(offices: Offices) -> Iterator[Finding]:
-    """Switch off the modules that the newer office has switched off."""
     if not (offices.continued or (offices.shared and offices.changed_there(looks))):
         return
     ours, theirs = (

@@ -37,7 +37,6 @@ from office.sessions.documents.tables import documents, paper_items, renditions,
 
 
 def repeat_marks(offices: Offices) -> Iterator[Finding]:
-    """Mark the agenda items again that have become state secrets."""
     columns = paper_items.c["session", "item"]
     folder = offices.settings.data_dir
     record = RecordLocation(read_only_engine(folder), folder / "keys")
@@ -53,7 +52,6 @@ def repeat_marks(offices: Offices) -> Iterator[Finding]:
 
 
 def repeat_documents(offices: Offices) -> Iterator[Finding]:
-    """Erase the files again, and the titles of their documents."""
     is_erased = renditions.c.state == "erased"
     erased = {row.id for row in offices.theirs(renditions.c.id, where=is_erased)}
     back = erased & {row.id for row in offices.ours(renditions.c.id, where=~is_erased)}
@@ -99,7 +97,6 @@ def repeat_reports(offices: Offices) -> Iterator[Finding]:
 
 
 def repeat_papers(offices: Offices) -> Iterator[Finding]:
-    """Erase the text and files of the registers' entries again."""
     yield from _repeat_register(offices, IN, incoming, incoming_paper.erase_secret)
     yield from _repeat_register(offices, OUT, outgoing, outgoing_paper.erase_secret)
 

@@ -100,8 +100,6 @@ def catch_up(folder: Path, backup: Path, places: Sequence[Place]) -> CaughtUp:
 
 
 class _Staged:
-    """A staged backup, which follows one newer source after another."""
-
     def __init__(self, folder: Path) -> None:
         self._settings = Settings(data_dir=folder)
         self._now = Clock().now()
@@ -124,7 +122,6 @@ class _Staged:
         self._office.dispose()
 
     def follow_places(self, places: Sequence[Place]) -> None:
-        """Follow the data folders and databases, the newest first."""
         is_newest = True
         for place in reversed(places):
             if self.follow(place) in (Lineage.FORKED, Lineage.CONTINUED) and is_newest:
