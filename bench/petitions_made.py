@@ -88,8 +88,9 @@ def add_letters(office: Engine, settings: Settings, count: int, today: date, now
 def _add_letter(tx: Change, settings: Settings, new: letters.NewLetter, today: date) -> None:
     result = letters.receive(tx, settings, new)
     if (today - new.received).days > RECENT:
-        closed = {"state": letter_rules.State.CLOSED, "outcome": letter_rules.Act.GUIDE}
-        letters.amend(tx, result, due=None, **closed)
+        letters.amend(
+            tx, result, due=None, state=letter_rules.State.CLOSED, outcome=letter_rules.Act.GUIDE
+        )
 
 
 def _letter(chance: random.Random, day: date) -> letters.NewLetter:

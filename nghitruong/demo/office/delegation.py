@@ -1,6 +1,7 @@
 """The province's National Assembly delegation, with one piece of each kind of work."""
 
 from datetime import date, timedelta
+from typing import Any
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
@@ -66,7 +67,7 @@ def add_demo_delegation(site: Site) -> None:
 def add_work(tx: Change, settings: Settings, today: date) -> None:
     key = delegation_unit(tx.connection)
     due = today + timedelta(days=30)
-    where = {"round": "Sau kỳ họp Quốc hội", "place": "xã Ưu Lộc"}
+    where: dict[str, Any] = {"round": "Sau kỳ họp Quốc hội", "place": "xã Ưu Lộc"}
     meeting = meetings.add(tx, unit=key, day=today, hour="08:00", state="held", **where)
     for body, text in PETITIONS.items():
         petitions.add(

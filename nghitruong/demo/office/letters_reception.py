@@ -39,8 +39,8 @@ def add_demo_reception(site: Site) -> None:
 
 
 def _plan(tx: Change, day: date, host: Person) -> int:
-    values = {**USUAL, "day": day, "person": host.id, "host": schedule.host_named(host)}
-    return schedule.plan(tx, values, Repeat.ONCE, None)[0]
+    new = schedule.NewDay(**USUAL, day=day, person=host.id, host=schedule.host_named(host))
+    return schedule.plan(tx, new, Repeat.ONCE, None)[0]
 
 
 def _receive(tx: Change, settings: Settings, day: int, line: dict[str, str]) -> None:
@@ -52,7 +52,7 @@ def _receive(tx: Change, settings: Settings, day: int, line: dict[str, str]) -> 
     typed["representatives"] = line["name"] if people > 1 else ""
     typed["point"] = f"Điểm cầu {line['address']}" if result == "online" else ""
     typed["papers"] = "Đơn 2 trang, 6 ảnh; trả lại bản gốc" if line["said"] else ""
-    visit = operations.arrive(tx, settings, day, {**typed, "people": people})
+    visit = operations.arrive(tx, settings, day, **typed, people=people)
     if result in ("", "online"):
         return
     then = datetime.fromisoformat(f"{schedule.get_day(tx.connection, day).day}T{line['hour']}")

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth import accounts
@@ -46,10 +47,9 @@ def add_demo_voices(site: Site) -> None:
         query = select(petitions).where(petitions.c.confirmation != "")
         for row in fetch_all(tx.connection, Petition, query):
             said: dict[str, Any] = {"word": row.confirmation, "day": row.confirmed_on}
+            said |= HEARD.get(Confirmation(row.confirmation), {})
             for place in places_of(tx.connection, row, today):
-                voters.save_voices(
-                    tx, row.id, place, **said, **HEARD.get(Confirmation(row.confirmation), {})
-                )
+                voters.save_voices(tx, row.id, replace(place, **said))
         promised = select(petitions.c.id).filter_by(result=Result.PLANNED).order_by(petitions.c.id)
         if first := tx.connection.scalar(promised.limit(1)):
             store.amend(tx, first, result_due=today - timedelta(days=3))

@@ -65,7 +65,7 @@ def _add(tx: Change, site: Site, commune: Commune, **values: Any) -> int:
     session = site.at_hand()
     groups = {group.id for group in session.groups.values() if group.name == commune.group_name}
     present = [person.name for person in session.people.values() if person.group in groups][:3]
-    usual = {
+    usual: dict[str, Any] = {
         "unit": store.group_unit(tx, commune.group_name),
         "commune": commune.id,
         "place": commune.title,

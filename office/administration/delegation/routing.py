@@ -1,6 +1,6 @@
 """Choose the workspace of a request, and open the shared pages to the delegation's members.
 
-Both use the same pages, and each row belongs to one of them.
+The council and the delegation use the same pages, and each row belongs to one of them.
 """
 
 import re

@@ -28,7 +28,7 @@ from office.kit.zalo.outbox import announce_mail
 from office.papers.outgoing.tables import outgoing
 
 JOB_NAME = "assignments.reminding"
-MAX_LINES = 100  # in one mail
+MAX_PARAGRAPHS = 100  # in one mail
 
 
 class QueuedMail(Record, frozen=True):
@@ -46,7 +46,7 @@ class _WaitingReminder(QueuedMail, frozen=True):
     subject: int  # what its link opens
 
 
-class _Line(NamedTuple):
+class _Paragraph(NamedTuple):
     kind: Reminders
     mails: list[_WaitingReminder]  # all that wait for one link and deadline
     due: date
@@ -103,39 +103,50 @@ def _next_morning(now: int) -> int:
 def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
     with job.office.connect() as connection:
         link = fetch_one(connection, BodyLink, select(kind.links.table).filter_by(id=mail.link))
-        lines = [
-            line
+        paragraphs = [
+            paragraph
             for other in assignment_kinds()
-            for line in _waiting_lines(connection, other.reminders, link, job.now)
+            for paragraph in _waiting_paragraphs(connection, other.reminders, link, job.now)
         ]
-    if not lines:
+    if not paragraphs:
         raise UserError("assignments.mail_outdated")
-    # The outbox will mark `mail` as sent, so its line must not be cut off.
-    lines.sort(key=lambda line: (line.kind is not kind or line.mails[0].link != link.id, line.due))
-    lines = sorted(lines[:MAX_LINES], key=lambda line: line.due)
+    # The outbox will mark `mail` as sent, so its paragraph must not be cut off.
+    paragraphs.sort(
+        key=lambda paragraph: (
+            paragraph.kind is not kind or paragraph.mails[0].link != link.id,
+            paragraph.due,
+        )
+    )
+    paragraphs = sorted(paragraphs[:MAX_PARAGRAPHS], key=lambda paragraph: paragraph.due)
     # Any of its reminders may start the next try.
-    names = (f"{line.kind.mails.name} {row.id} {row.at}" for line in lines for row in line.mails)
+    names = (
+        f"{paragraph.kind.mails.name} {row.id} {row.at}"
+        for paragraph in paragraphs
+        for row in paragraph.mails
+    )
     job = replace(job, mail=" ".join(sorted(names)))
     with ExitStack() as stack:
-        paragraphs = []
-        for line in lines:
-            key = stack.enter_context(fresh_key(job, line.kind.links.keys, line.mails[0].link))
-            paragraphs.append(f"{line.headline}\n{key['url']}")
-        facts = {"body": link.body, "news": "\n\n".join(paragraphs), "until": key["until"]}
-        subject = text(LANGUAGE, "assignments.mail_subject", count=len(lines))
+        texts = []
+        for paragraph in paragraphs:
+            key = stack.enter_context(
+                fresh_key(job, paragraph.kind.links.keys, paragraph.mails[0].link)
+            )
+            texts.append(f"{paragraph.headline}\n{key['url']}")
+        facts = {"body": link.body, "news": "\n\n".join(texts), "until": key["until"]}
+        subject = text(LANGUAGE, "assignments.mail_subject", count=len(paragraphs))
         send_to_link(job, link, subject, text(LANGUAGE, "assignments.mail_text", **facts))
     with write(job.office) as connection:
-        for line in lines:
-            table = line.kind.mails
-            sent = table.update().where(table.c.id.in_([row.id for row in line.mails]))
+        for paragraph in paragraphs:
+            table = paragraph.kind.mails
+            sent = table.update().where(table.c.id.in_([row.id for row in paragraph.mails]))
             connection.execute(sent.values(next_at=None, sent_at=job.now, failure=""))
-            clear_failures(connection, kind_of(table), FAILED.link == line.mails[0].link)
+            clear_failures(connection, kind_of(table), FAILED.link == paragraph.mails[0].link)
 
 
-def _waiting_lines(
+def _waiting_paragraphs(
     connection: Connection, kind: Reminders, recipient: BodyLink, now: int
-) -> Iterator[_Line]:
-    """Yield a line for each subject and deadline with reminders that wait for this recipient.
+) -> Iterator[_Paragraph]:
+    """Yield a paragraph for each subject and deadline with reminders that wait for this recipient.
 
     Work that was answered, stopped, reassigned or extended in the meantime is skipped.
     """
@@ -153,4 +164,4 @@ def _waiting_lines(
         if items := [item for item in load_owed(connection, owed) if format_value(item.due) == day]:
             headline = text(LANGUAGE, mails[-1].key, **kind.facts([item.row for item in items]))
             note = kind.link_note(connection, mails[0].link, now)
-            yield _Line(kind, mails, items[0].due, f"{headline}\n{note}".strip())
+            yield _Paragraph(kind, mails, items[0].due, f"{headline}\n{note}".strip())

@@ -184,11 +184,11 @@ def _run(job: Job) -> None:
         with job.office.connect() as connection:
             pending = _pending(connection, kind, localtime(job.now).date())
         subjects = list(dict.fromkeys(item.subject for item, _ in pending))
-        _remind_in_pieces(job, kind, subjects)
+        _remind_in_batches(job, kind, subjects)
     mail.send_digests(job)
 
 
-def _remind_in_pieces(job: Job, kind: Reminders, subjects: list[Any]) -> None:
+def _remind_in_batches(job: Job, kind: Reminders, subjects: list[Any]) -> None:
     """Send the reminders of some subjects in short transactions, so that others can write."""
     done = 0
     for piece in pieces(batched(subjects, BATCH_SIZE, strict=False)):

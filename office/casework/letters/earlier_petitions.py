@@ -31,7 +31,7 @@ from office.kit.registry import erase_subjects
 from office.papers.registers.secrecy import erase_entry
 
 # The values that reset a petition to how it was before it was sent to an authority.
-RECALLED = (
+RECALLED: dict[str, Any] = (
     UNSENT
     | dict.fromkeys(("unit", "answered_on", "result_due", "confirmed_on"))
     | dict.fromkeys(("body", "helping", "result", "confirmation"), "")

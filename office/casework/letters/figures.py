@@ -1,6 +1,6 @@
 """Counts a year's letters by class and outcome. Each number links to its list.
 
-Its outcome is what the Office first did with it, such as transferring it.
+A letter's outcome is what the Office first did with it, such as transferring it.
 """
 
 from collections import Counter

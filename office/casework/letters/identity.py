@@ -3,9 +3,8 @@
 Every writer is sealed, protected or not. Keep only the id that `seal` returns, and pass every text
 that a person types about them through `scrub` before it is stored or shown again.
 
-Seeing their details needs a personal permit and a reason, and is logged as a look. Other writers
-are ordinary: any reader of the register sees them, and they can be searched by marks, which are
-keyed digests of their name and numbers.
+Writers who are not protected are ordinary: any reader of the register sees them, and they can be
+searched by marks, which are keyed digests of their name and numbers.
 """
 
 from collections.abc import Callable, Iterable

@@ -175,11 +175,14 @@ def sealed_name(key: Key, name: str) -> bytes:
     return key.seal(name.encode().ljust(NAME_BYTES))
 
 
-def enter(tx: Change, owner: ScanOwner, id: int, **facts: object) -> None:
+def enter(
+    tx: Change, owner: ScanOwner, id: int, *, file: str, name: bytes, type: str, size: int
+) -> None:
     """Add the row of a stored file to a letter or visit, unless that has too many already."""
     if len(_list_present(tx.connection, owner, id)) >= MAX_ATTACHMENTS:
         raise UserError("files.too_many_attached", limit=MAX_ATTACHMENTS)
-    tx.insert(owner.table, **{owner.column: id}, added_at=tx.now, removed=False, **facts)
+    row = {owner.column: id, "file": file, "name": name, "type": type, "size": size}
+    tx.insert(owner.table, **row, added_at=tx.now, removed=False)
 
 
 def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
@@ -216,12 +219,12 @@ def _send(request: PageRequest, key: Key, scan: StoredScan, name: str) -> Respon
     """Send a scan decrypted. A PDF or JPEG is first checked for viruses, if there is a scanner."""
     settings = request.site.auth.settings
     try:
-        with store_errors():  # the first piece now, while a page can still say what is wrong
-            pieces = decrypt_file(key, open_store(settings).read(kept.storage_key(scan.file)))
+        with store_errors():  # the first chunk now, while a page can still say what is wrong
+            chunks = decrypt_file(key, open_store(settings).read(kept.storage_key(scan.file)))
             if scan.type in ("pdf", "jpg") and viruses.scanner_socket(settings):
                 # It may be a citizen's own file, taken over from the portal.
-                return download(request, viruses.scan_on_opening(settings, b"".join(pieces)), name)
-            return download(request, chain([next(pieces)], pieces), name)
+                return download(request, viruses.scan_on_opening(settings, b"".join(chunks)), name)
+            return download(request, chain([next(chunks)], chunks), name)
     except ValueError:
         raise UserError("letters.other_key") from None
 

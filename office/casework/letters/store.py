@@ -2,7 +2,7 @@
 
 from datetime import date
 from functools import partial
-from typing import Any
+from typing import TypedDict, Unpack
 
 from msgspec import Struct, structs
 from sqlalchemy import ColumnElement, Connection, select
@@ -33,6 +33,31 @@ from office.kit.numbering import take_number
 from office.kit.rights import Policy, actor_of, require
 
 PATH = "/office/letters"
+
+
+class LetterChanges(TypedDict, total=False):
+    owner: str
+    received: date
+    source: str
+    writer: int
+    kind: str
+    summary: str
+    people: int
+    eligibility: str
+    earlier: int | None
+    relation: str
+    originals: str
+    state: str
+    outcome: str
+    body: str
+    due: date | None
+    due_from: date | None
+    due_days: int | None
+    due_working: bool | None
+    due_basis: str
+    reference: str
+    identity: str
+    backlog: bool
 
 
 class NewLetter(Struct, frozen=True, kw_only=True):
@@ -129,8 +154,8 @@ def get_requested_letter(connection: Connection, request: PageRequest, action: P
     return require(actor_of(request), action, get_letter(connection, parse_id(request.path["id"])))
 
 
-def amend(tx: Change, letter: int, /, **values: Any) -> None:
-    updated = get_letter(tx.connection, letter).as_dict() | values
+def amend(tx: Change, letter: int, /, **values: Unpack[LetterChanges]) -> None:
+    updated = {**get_letter(tx.connection, letter).as_dict(), **values}
     tx.update(letters, letter, **values, **_derived(updated))
 
 

@@ -49,7 +49,7 @@ class Directory:
         self._bodies = {
             body_key(name): row for name, row in self.short_names.items()
         } | self._bodies
-        self.fields = {normalize_text(subject.name): subject for subject in subjects(connection)}
+        self.fields = {normalize_text(field.name): field for field in subjects(connection)}
 
     def place(self, raw_value: str, day: date, district: str = "") -> Values:
         commune = self.places.find(raw_value, day, district)
@@ -72,22 +72,22 @@ class Directory:
 
         The text is returned unchanged unless exactly one field has that part.
         """
-        names = (subject.name for subject in self.fields.values())
+        names = (field.name for field in self.fields.values())
         matches = [
             name for name in names if field_key(raw_value) in map(field_key, name.split(","))
         ]
         return matches[0] if raw_value and len(matches) == 1 else raw_value
 
     def field(self, raw_value: str) -> Values:
-        subject = self.fields.get(normalize_text(raw_value))
+        field = self.fields.get(normalize_text(raw_value))
         committee = None
-        if subject:
-            by_name = self._bodies.get(body_key(subject.committee))
-            committee = self.units.get(subject.committee_unit or 0, by_name)
+        if field:
+            by_name = self._bodies.get(body_key(field.committee))
+            committee = self.units.get(field.committee_unit or 0, by_name)
         if for_delegation():  # it evaluates its answers itself
             committee = None
         return {
-            "field": subject.name if subject else raw_value,
+            "field": field.name if field else raw_value,
             "committee": committee.name if committee else "",
             "committee_unit": committee and committee.id,
         }

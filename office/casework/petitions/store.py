@@ -1,7 +1,7 @@
 """The one way to add, change and read a petition."""
 
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import ColumnElement, Connection, func, select
 
@@ -35,16 +35,60 @@ LIVE = petitions.c.source != Source.ARCHIVE  # what today's lists, counters and 
 OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
 
 
-def add(tx: Change, *, text: str, received: date, source: str, **more: Any) -> int:
-    """Insert a petition under the next number and return its id. `more` are further columns."""
+class PetitionDetails(TypedDict, total=False):
+    """The columns that a new petition may leave out."""
+
+    reference: str
+    identity: str
+    owner: str
+    meeting: int | None
+    round: str
+    session: int | None
+    commune: int | None
+    place: str
+    district: str
+    field: str
+    level: str
+    body: str
+    unit: int | None
+    helping: str
+    committee: str
+    committee_unit: int | None
+    transfer: int | None
+    sent_on: date | None
+    due: date | None
+    due_again: date | None
+    answered_on: date | None
+    result: str
+    result_due: date | None
+    confirmation: str
+    confirmed_on: date | None
+    parent: int | None
+    merged_into: int | None
+    repeat_of: int | None
+    workspace: str
+
+
+class PetitionChanges(PetitionDetails, total=False):
+    text: str
+    received: date
+    source: str
+    state: str
+
+
+def add(
+    tx: Change,
+    *,
+    text: str,
+    received: date,
+    source: str,
+    state: str = State.RECEIVED,
+    **more: Unpack[PetitionDetails],
+) -> int:
+    """Insert a petition under the next number and return its id."""
     number = take_number(tx.connection, petitions.c.number)
-    required = {"text": text, "received": received, "source": source}
-    row = empty_text_values(petitions) | {
-        "owner": tx.by.actor,
-        "state": State.RECEIVED,
-        **required,
-        **more,
-    }
+    required = {"text": text, "received": received, "source": source, "state": state}
+    row: dict[str, Any] = {**empty_text_values(petitions), "owner": tx.by.actor, **required, **more}
     row |= {"number": number, "code": code_of(number)}
     return int(tx.insert(petitions, **row | derived_values(petitions, row)))
 
@@ -54,12 +98,12 @@ def load_petition(connection: Connection, petition: int) -> Petition:
     return get_or_404(connection, Petition, petition)
 
 
-def amend(tx: Change, petition: int, /, **values: Any) -> None:
-    row = load_petition(tx.connection, petition)
-    tx.update(petitions, petition, **values, **derived_values(petitions, row.as_dict() | values))
+def amend(tx: Change, petition: int, /, **values: Unpack[PetitionChanges]) -> None:
+    row = {**load_petition(tx.connection, petition).as_dict(), **values}
+    tx.update(petitions, petition, **values, **derived_values(petitions, row))
 
 
-def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
+def move(tx: Change, petition: int, state: State, /, **values: Unpack[PetitionDetails]) -> None:
     """Move a petition to another state, or raise UserError if that step is not allowed now.
 
     An archived petition becomes an ordinary imported one.
@@ -67,8 +111,9 @@ def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
     row = load_petition(tx.connection, petition)
     check_step(row.state, state)
     if row.source == Source.ARCHIVE:
-        values["source"] = Source.FILE
-    amend(tx, petition, state=state, **values)
+        amend(tx, petition, state=state, source=Source.FILE, **values)
+    else:
+        amend(tx, petition, state=state, **values)
 
 
 def sent_to(actor: Actor) -> ColumnElement[bool]:

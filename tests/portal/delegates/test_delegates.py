@@ -149,7 +149,7 @@ def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     day = {"day": tomorrow, "starts": "08:00", "ends": "11:00", "kind": "regular"}
     day |= {"place": "Phòng 2", "points": "", "note": "zz", "person": "A5", "host": "Bà Hà"}
     with street.change() as tx:
-        schedule.plan(tx, day, "once", None)
+        schedule.plan(tx, schedule.NewDay(**day), "once", None)
     publish_all(street.house.clerk)
     assert "08:00–11:00 Phòng 2" in reader.read(ASKER)
     assert "Phòng 2" not in reader.read(f"/delegates/{delegate_key('A2')}")

@@ -1,4 +1,4 @@
-"""The filtered log as lines of text, for a council's page and for the province's."""
+"""The filtered log in words, for a council's page and for the province's."""
 
 from collections.abc import Iterator, Mapping
 from itertools import islice
@@ -11,7 +11,7 @@ from hub.meeting.sitting.names import fold
 from office.administration.admin.audit.entries import ACTIONS
 from office.administration.admin.audit.queries import LogFilter, find_position, read_log
 from office.administration.admin.audit.tracked import TRACKED, Category
-from office.administration.admin.audit.wording import Line, Wording
+from office.administration.admin.audit.wording import WordedEntry, Wording
 from office.kit.periods import Period
 from office.kit.tabular.cells import tidy
 
@@ -43,15 +43,15 @@ class LogReport:
     def page_values(self, path: str) -> dict[str, object]:
         error = None
         try:
-            lines = list(islice(self._lines(), PAGE_SIZE + 1))
+            entries = list(islice(self._entries(), PAGE_SIZE + 1))
         except UserError as unreadable_day:
-            lines, error = [], unreadable_day
+            entries, error = [], unreadable_day
         older = ""
-        if len(lines) > PAGE_SIZE:
-            older = f"{path}?{urlencode(self._filters | {'before': lines[PAGE_SIZE - 1].id})}"
+        if len(entries) > PAGE_SIZE:
+            older = f"{path}?{urlencode(self._filters | {'before': entries[PAGE_SIZE - 1].id})}"
         return {
             "refusal": error,
-            "lines": lines[:PAGE_SIZE],
+            "entries": entries[:PAGE_SIZE],
             "filters": self._filters,
             "people": self._wording.people,
             "actions": self._action_choices(),
@@ -66,14 +66,14 @@ class LogReport:
         """
         return (
             [
-                *(f"#{line.id}", line.when, line.who, line.what, line.subject),
-                *("\n".join(line.changes), "\n".join(line.details)),
-                *(line.address, line.category, line.severity),
+                *(f"#{entry.id}", entry.when, entry.who, entry.what, entry.subject),
+                *("\n".join(entry.changes), "\n".join(entry.details)),
+                *(entry.address, entry.category, entry.severity),
             ]
-            for line in self._lines()
+            for entry in self._entries()
         )
 
-    def _lines(self) -> Iterator[Line]:
+    def _entries(self) -> Iterator[WordedEntry]:
         filters = self._filters
         wanted = LogFilter(
             person=filters.get("person", ""),
@@ -81,13 +81,13 @@ class LogReport:
             actions=self._actions(filters["action"]) if "action" in filters else None,
             before=find_position(self._live, self._office, self._before),
         )
-        lines = map(self._wording.line, read_log(self._live, self._office, wanted))
+        entries = map(self._wording.describe, read_log(self._live, self._office, wanted))
         if not (words := fold(filters.get("object", ""))):
-            return lines
+            return entries
         return (
-            line
-            for line in lines
-            if words in fold(" ".join((line.subject, *line.changes, *line.details)))
+            entry
+            for entry in entries
+            if words in fold(" ".join((entry.subject, *entry.changes, *entry.details)))
         )
 
     def _actions(self, choice: str) -> list[str]:

@@ -20,7 +20,7 @@ _PLACEHOLDER = re.compile(r"\{[^}]*\}")
 _ISO_DAY = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 
 
-class Line(Struct, frozen=True, kw_only=True):
+class WordedEntry(Struct, frozen=True, kw_only=True):
     """An entry in the reader's language."""
 
     id: str
@@ -36,7 +36,7 @@ class Line(Struct, frozen=True, kw_only=True):
 
 
 class Wording:
-    """Turns entries into lines in one language.
+    """Turns entries into words in one language.
 
     It names people and units as they were called when each entry was made.
     """
@@ -53,7 +53,7 @@ class Wording:
         key = f"audit.table_{name}" if name in TRACKED else f"doors.act_{name}"
         return self._texts.get(key, name)
 
-    def line(self, entry: LogEntry) -> Line:
+    def describe(self, entry: LogEntry) -> WordedEntry:
         details = dict(entry.details)
         what = self.action(entry.action)
         if entry.operation:
@@ -62,7 +62,7 @@ class Wording:
             what = self._label(str(details.pop("what")))
         setting = str(details.pop("setting", ""))
         subject = [self._name(entry.place, entry.subject), self._setting(setting)]
-        return Line(
+        return WordedEntry(
             id=entry.place.id,
             when=format_timestamp(entry.place.at),
             who=self._name(entry.place, entry.actor),

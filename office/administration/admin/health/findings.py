@@ -1,6 +1,6 @@
 """What a health check returns.
 
-Its cure is the advice on how to fix it.
+A finding's cure is the advice on how to fix it.
 """
 
 from collections import defaultdict

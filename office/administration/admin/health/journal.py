@@ -1,7 +1,7 @@
 """Check that no journal has lost acknowledged events, and that a failover could lose none.
 
-Its tail is a copy of its last events, which the hub saves in its data folder so that a loss can be
-noticed.
+A journal's tail is a copy of its last events, which the hub saves in its data folder so that a loss
+can be noticed.
 """
 
 from collections.abc import Iterator

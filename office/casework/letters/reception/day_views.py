@@ -104,7 +104,7 @@ def _save_hearing(
 ) -> bool:
     """Save what was typed. With a result, end the visit and call the next number."""
     settings = request.site.auth.settings
-    operations.note(tx, settings, visit.id, typed)
+    operations.note(tx, settings, visit.id, **typed)
     if result:
         operations.conclude(tx, settings, visit.id, result)
         if following := operations.next_in_turn(tx.connection, visit.day):

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from functools import partial
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import Connection, select
 
@@ -45,6 +45,26 @@ MOST_A_DAY = 200
 IN_TURN = visits.c.hour, visits.c.ticket
 
 
+class VisitFields(TypedDict, total=False):
+    """What a form says of a visit and its visitor, before anything is sealed or masked."""
+
+    name: str
+    id_number: str
+    phone: str
+    address: str
+    representatives: str
+    hour: str
+    kind: str
+    subject: str
+    said: str
+    papers: str
+    body: str
+    result: str
+    people: int
+    point: str
+    consent: str
+
+
 def get_visit(connection: Connection, id: int) -> Visit:
     return get_or_404(connection, Visit, id)
 
@@ -63,12 +83,13 @@ def list_entries(connection: Connection, visit: int) -> list[ReceptionEntry]:
     return fetch_all(connection, ReceptionEntry, query)
 
 
-def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -> int:
+def arrive(tx: Change, settings: Settings, day: int, **fields: Unpack[VisitFields]) -> int:
     if schedule.get_day(tx.connection, day).cancelled:
         raise UserError("reception.is_cancelled")
     ticket = take_number(tx.connection, visits.c.ticket, day=day)
     if ticket > MOST_A_DAY:
         raise UserError("reception.day_full", limit=MOST_A_DAY)
+    typed: Values = dict(fields)
     visitor = Writer(**{field: typed.get(field, "") for field in FIELDS})
     protected = typed["kind"] in PROTECTED
     identities = Identities(tx.connection, settings)
@@ -87,7 +108,7 @@ def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -
     return int(tx.insert(visits, **kept, state=State.WAITING))
 
 
-def note(tx: Change, settings: Settings, id: int, typed: Mapping[str, Any]) -> None:
+def note(tx: Change, settings: Settings, id: int, **typed: Unpack[VisitFields]) -> None:
     """Change what is known of a visit that is not in the register yet."""
     visit = get_visit(tx.connection, id)
     if visit.state == State.DONE:
@@ -111,23 +132,29 @@ def move(tx: Change, id: int, to: str) -> None:
 
 
 def conclude(tx: Change, settings: Settings, id: int, result: str) -> None:
-    """End a visit with its line in the register, and a letter unless the visitor was guided."""
+    """End a visit with its entry in the register, and a letter unless the visitor was guided."""
     require_move(get_visit(tx.connection, id).state, State.DONE)
     tx.update(visits, id, state=State.DONE, result=result)
     _add_entry(tx, settings, id, corrects=None, reason="")
 
 
 def correct(
-    tx: Change, settings: Settings, id: int, seen_entry: int, typed: Mapping[str, Any]
+    tx: Change,
+    settings: Settings,
+    id: int,
+    seen_entry: int,
+    *,
+    reason: str,
+    **typed: Unpack[VisitFields],
 ) -> None:
-    """Correct a finished visit by a new line in the register, which replaces its latest one.
+    """Correct a finished visit by a new entry in the register, which replaces its latest one.
 
-    Refuse if that is no longer `seen_entry`, the line that the clerk saw.
+    Refuse if that is no longer `seen_entry`, the entry that the clerk saw.
     """
-    visit, lines = get_visit(tx.connection, id), list_entries(tx.connection, id)
-    if not lines or lines[-1].id != seen_entry:
+    visit, earlier = get_visit(tx.connection, id), list_entries(tx.connection, id)
+    if not earlier or earlier[-1].id != seen_entry:
         raise UserError("reception.corrected_since")
-    values = _seal_personal_details(tx, settings, visit.writer, typed)
+    values = _seal_personal_details(tx, settings, visit.writer, {**typed, "reason": reason})
     reason = values.pop("reason")
     tx.update(visits, id, **values)
     _add_entry(tx, settings, id, corrects=seen_entry, reason=reason)
@@ -164,7 +191,9 @@ def _scrubbed(tx: Change, identities: Identities, writer: int, typed: Mapping[st
     }
 
 
-def _add_entry(tx: Change, settings: Settings, id: int, **correction: object) -> None:
+def _add_entry(
+    tx: Change, settings: Settings, id: int, *, corrects: int | None, reason: str
+) -> None:
     """Write a visit into the register. Unless the visitor was only guided, it gets a letter."""
     visit = get_visit(tx.connection, id)
     day = schedule.get_day(tx.connection, visit.day)
@@ -178,6 +207,7 @@ def _add_entry(tx: Change, settings: Settings, id: int, **correction: object) ->
     row = {name: getattr(visit, name) for name in copied}
     row |= {"body": "" if visit.result == Result.TAKEN else visit.body, "visit": id}
     row |= {"year": year, "number": number, "day": day.day, "host": day.host}
+    correction = {"corrects": corrects, "reason": reason}
     tx.insert(entries, **row, **correction, **derived_values(entries, row), owner=tx.by.actor)
     tx.follow_ups.append(partial(seal_notes, settings=settings, writer=visit.writer))
 

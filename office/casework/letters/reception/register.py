@@ -1,6 +1,6 @@
-"""Joins the lines of the register of visits with what became of their letters.
+"""Joins the entries of the register of visits with what became of their letters.
 
-A line's standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is
+An entry's standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is
 corrected, and otherwise "other".
 """
 
@@ -41,13 +41,13 @@ class EntryWithLetter(ReceptionEntry, frozen=True):
     outcome: str | None
     due: date | None
     asked: str | None  # the body that has the letter now
-    later: int | None  # the number of the line that corrects this one
-    earlier: int | None  # the number of the line that this one corrects
+    later: int | None  # the number of the entry that corrects this one
+    earlier: int | None  # the number of the entry that this one corrects
     standing: str
 
 
-class Line(EntryWithLetter, frozen=True):
-    """A line as it is shown, with its visitor and the shape and words of its status badge."""
+class ShownEntry(EntryWithLetter, frozen=True):
+    """An entry as it is shown, with its visitor and the shape and words of its status badge."""
 
     visitor: WriterView
     shape: str
@@ -116,45 +116,45 @@ def listing(request: PageRequest, path: str, year: int) -> Register:
     )
 
 
-def lines_of(request: PageRequest, stored: Iterable[EntryWithLetter]) -> list[Line]:
+def shown_entries(request: PageRequest, stored: Iterable[EntryWithLetter]) -> list[ShownEntry]:
     """Mask protected visitors in the entries, and add each one's visitor and status badge."""
     identities = Identities(request.db, request.site.auth.settings)
     masked = identities.masked(stored)
     visitors = identities.shown(entry.writer for entry in masked)
     today = localtime(request.now).date()
-    lines = []
+    shown = []
     for entry in masked:
         shape, status = _status_badge(entry, request.user.language, today)
         visitor = visitors[entry.writer]
-        lines.append(Line(**entry.as_dict(), visitor=visitor, shape=shape, status=status))
-    return lines
+        shown.append(ShownEntry(**entry.as_dict(), visitor=visitor, shape=shape, status=status))
+    return shown
 
 
-def lines_of_visit(request: PageRequest, visit: int) -> list[Line]:
+def entries_of_visit(request: PageRequest, visit: int) -> list[ShownEntry]:
     table = joined(localtime(request.now).date())
     query = select(table).where(table.c.visit == visit).order_by(table.c.id)
-    return lines_of(request, fetch_all(request.db, EntryWithLetter, query))
+    return shown_entries(request, fetch_all(request.db, EntryWithLetter, query))
 
 
-def _status_badge(line: EntryWithLetter, language: str, today: date) -> tuple[str, str]:
+def _status_badge(entry: EntryWithLetter, language: str, today: date) -> tuple[str, str]:
     t = partial(text, language)
-    if line.later:
-        return "back", t("reception.replaced_by", number=line.later)
-    if not line.letter:
+    if entry.later:
+        return "back", t("reception.replaced_by", number=entry.later)
+    if not entry.letter:
         return "done", t("reception.result_guided")
-    if line.standing == "late":
-        assert line.due is not None  # `joined` has compared it
-        return "late", t("reception.late_by", count=(today - line.due).days)
-    if is_suspended(line):
+    if entry.standing == "late":
+        assert entry.due is not None  # `joined` has compared it
+        return "late", t("reception.late_by", count=(today - entry.due).days)
+    if is_suspended(entry):
         return "wait", t("letters.act_suspend")
-    if line.standing == "waiting":
-        return "wait", t("reception.answer_by", day=format_value(line.due))
-    if line.state == State.CLOSED and line.outcome in (Act.GUIDE, Act.RETURN, Act.FILE):
-        shape = "done" if line.outcome == Act.GUIDE else "stop"
-        return shape, t(f"letters.outcome_{line.outcome}")
-    if line.state == State.RECEIVED:
-        assert line.due is not None  # a received letter always has a deadline
-        return "late" if line.due < today else "doing", t(
-            "reception.handle_by", day=format_value(line.due)
+    if entry.standing == "waiting":
+        return "wait", t("reception.answer_by", day=format_value(entry.due))
+    if entry.state == State.CLOSED and entry.outcome in (Act.GUIDE, Act.RETURN, Act.FILE):
+        shape = "done" if entry.outcome == Act.GUIDE else "stop"
+        return shape, t(f"letters.outcome_{entry.outcome}")
+    if entry.state == State.RECEIVED:
+        assert entry.due is not None  # a received letter always has a deadline
+        return "late" if entry.due < today else "doing", t(
+            "reception.handle_by", day=format_value(entry.due)
         )
-    return SHAPES.get(line.state or "", "done"), t(f"letters.state_{line.state}")
+    return SHAPES.get(entry.state or "", "done"), t(f"letters.state_{entry.state}")

@@ -41,9 +41,9 @@ def page(request: PageRequest) -> Response:
         *request.db.scalars(select(entries.c.year).distinct()),
         localtime(request.now).year,
     }
-    lines = register.lines_of(request, map(EntryWithLetter.from_mapping, listed.rows))
-    values: dict[str, Any] = {"list": listed, "lines": lines, "year": year, "longest": longest}
-    values["years"] = {entry: path_of(request, REGISTER, entry) for entry in sorted(years - {year})}
+    shown = register.shown_entries(request, map(EntryWithLetter.from_mapping, listed.rows))
+    values: dict[str, Any] = {"list": listed, "entries": shown, "year": year, "longest": longest}
+    values["years"] = {other: path_of(request, REGISTER, other) for other in sorted(years - {year})}
     return render(request, "reception/register.html", today=localtime(request.now).date(), **values)
 
 
@@ -57,11 +57,11 @@ def as_file(request: PageRequest) -> Response:
     book = register.listing(request, REGISTER, year)
     selection = book.selection(request.query)
     query = book.rows(selection).where(book.table.c.year == year)
-    lines = register.lines_of(request, fetch_all(request.db, EntryWithLetter, query))
+    shown = register.shown_entries(request, fetch_all(request.db, EntryWithLetter, query))
     title = text(language, "reception.register_of", year=year)
     table = [
         [text(language, value) for value in HEADINGS],
-        *(_cells(line, language) for line in lines[::-1]),
+        *(_cells(entry, language) for entry in shown[::-1]),
     ]
     heading = title, " · ".join(filter(None, _notes(request, book, selection)))
     content = make_file(register_file, kind, heading, table, language, request.now)
@@ -80,17 +80,17 @@ def _notes(request: PageRequest, book: register.Register, selection: Selection) 
     yield paper_mark(request)
 
 
-def _cells(line: register.Line, language: str) -> list[Any]:
+def _cells(entry: register.ShownEntry, language: str) -> list[Any]:
     """Return an entry's cells in the order of `HEADINGS`. A secret visitor is not named."""
-    t, visitor = partial(text, language), line.visitor.writer
-    hidden = t("reception.withheld" if line.visitor.protected else "letters.unopened")
-    result = line.status, line.code and t("reception.letter_of", code=line.code)
-    corrects = line.earlier and t("reception.corrects", number=line.earlier)
+    t, visitor = partial(text, language), entry.visitor.writer
+    hidden = t("reception.withheld" if entry.visitor.protected else "letters.unopened")
+    result = entry.status, entry.code and t("reception.letter_of", code=entry.code)
+    corrects = entry.earlier and t("reception.corrects", number=entry.earlier)
     return [
-        *(line.number, line.day),
+        *(entry.number, entry.day),
         ", ".join(filter(None, (visitor.name, visitor.address))) if visitor else hidden,
         visitor.id_number if visitor else "",
-        *(line.subject, t(f"letters.kind_{line.kind}"), line.people, line.host),
-        "; ".join(filter(None, (*result, line.asked or line.body))),
-        f"{corrects}: {line.reason}" if corrects else "",
+        *(entry.subject, t(f"letters.kind_{entry.kind}"), entry.people, entry.host),
+        "; ".join(filter(None, (*result, entry.asked or entry.body))),
+        f"{corrects}: {entry.reason}" if corrects else "",
     ]

@@ -4,11 +4,11 @@ A host "cannot act" on a day if they may not serve as a delegate then.
 """
 
 import secrets
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import date
-from typing import Any
+from typing import TypedDict, Unpack
 
-from msgspec import structs
+from msgspec import Struct, structs
 from sqlalchemy import ColumnElement, Connection, select
 
 from hub.clock import localtime
@@ -27,6 +27,31 @@ from office.kit.tabular.cells import format_value
 # Matches the days that are not cancelled.
 HELD = days.c.cancelled.is_(False)
 IN_ORDER = days.c.day, days.c.starts, days.c.id
+
+
+class NewDay(Struct, frozen=True, kw_only=True):
+    day: date
+    starts: str
+    ends: str
+    kind: str
+    place: str
+    points: str
+    note: str
+    person: str
+    host: str
+
+
+class DayChanges(TypedDict, total=False):
+    day: date
+    starts: str
+    ends: str
+    kind: str
+    place: str
+    points: str
+    note: str
+    person: str
+    host: str
+    cancelled: bool
 
 
 def get_day(connection: Connection, id: int) -> ReceptionDay:
@@ -49,20 +74,21 @@ def in_year(year: int) -> ColumnElement[bool]:
     return days.c.day.between(date(year, 1, 1), date(year, 12, 31))
 
 
-def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None) -> list[int]:
+def plan(tx: Change, reception: NewDay, repeat: str, until: date | None) -> list[int]:
     """Add one day of reception or a series, notify the host, and return the new ids.
 
     Skip days on which the host cannot act, or already has a reception at that hour. Refuse if none
     is left. Without `until`, a series runs to the end of the year.
     """
-    first, works = values["day"], Deadlines(tx.connection).works
-    same = days.c.person == values["person"], days.c.starts == values["starts"], HELD
+    first, works = reception.day, Deadlines(tx.connection).works
+    same = days.c.person == reception.person, days.c.starts == reception.starts, HELD
     taken = set(tx.connection.scalars(select(days.c.day).where(*same)))
-    _require_host(tx, values["person"], first)
+    _require_host(tx, reception.person, first)
     series = recurring(first, until or date(first.year, 12, 31), repeat, works)
-    wanted = [day for day in series if _can_host(tx, values["person"], day)]
+    wanted = [day for day in series if _can_host(tx, reception.person, day)]
     if not (new := [day for day in wanted if day not in taken]):
         raise UserError("reception.planned_already")
+    values = structs.asdict(reception)
     fresh = {"cancelled": False, "sequence": 0, "changed_at": tx.now}
     result = [
         tx.insert(days, **{**values, "day": day}, **fresh, uid=secrets.token_hex(12)) for day in new
@@ -78,7 +104,7 @@ def unplan(tx: Change, change_id: int) -> None:
         _notify_host(tx, "reception.unplanned", ReceptionDay.from_mapping(first.after))
 
 
-def amend(tx: Change, id: int, **values: Any) -> None:
+def amend(tx: Change, id: int, **values: Unpack[DayChanges]) -> None:
     """Change, cancel or restore a day. Once somebody has come, it stays on its date."""
     before = get_day(tx.connection, id)
     changed = {name for name, value in values.items() if getattr(before, name) != value}

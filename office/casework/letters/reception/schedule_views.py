@@ -66,11 +66,12 @@ def add(request: PageRequest) -> Response:
         return render(request, "reception/day_form.html", form=form, row=None)
     values: dict[str, Any] = form.data | {"host": _host_name(request, form.person.data)}
     repeat, until = values.pop("repeat"), values.pop("until")
+    first = schedule.NewDay(**values)
     try:
-        run_idempotent(request, lambda tx: schedule.plan(tx, values, repeat, until))
+        run_idempotent(request, lambda tx: schedule.plan(tx, first, repeat, until))
     except UserError as error:
         return render(request, "reception/day_form.html", 400, form=form, row=None, refusal=error)
-    return request.redirect(f"{PATH}?year={values['day'].year}&done={submission_key(request)}")
+    return request.redirect(f"{PATH}?year={first.day.year}&done={submission_key(request)}")
 
 
 def edit(request: PageRequest) -> Response:
@@ -81,9 +82,8 @@ def edit(request: PageRequest) -> Response:
         values: dict[str, Any] = {"cancelled": request.form["cancelled"] == "yes"}
     elif request.form and form.accepted():
         same = form.person.data == reception.person
-        values = form.data | {
-            "host": reception.host if same else _host_name(request, form.person.data)
-        }
+        host = reception.host if same else _host_name(request, form.person.data)
+        values = {**form.data, "host": host}
     else:
         return render(request, "reception/day_form.html", form=form, row=reception)
     try:

@@ -63,7 +63,7 @@ def _hit(row: Row[Any]) -> Hit:
 
 
 def _current_entries(request: PageRequest) -> ColumnElement[bool]:
-    """Return the condition for the readable lines that no correction has replaced."""
+    """Return the condition for the readable entries that no correction has replaced."""
     later = entries.alias()
     replaced = select(later.c.id).where(later.c.corrects == entries.c.id).exists()
     return permitted(actor_of(request), READ, entries) & ~replaced

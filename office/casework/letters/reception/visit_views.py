@@ -38,16 +38,16 @@ def arrive(request: PageRequest) -> Response:
         form.hour.data = f"{now:%H:%M}" if day.day == now.date() else day.starts
 
     def work(tx: Change) -> str:
-        result = operations.arrive(tx, request.site.auth.settings, day.id, form.data)
+        result = operations.arrive(tx, request.site.auth.settings, day.id, **form.data)
         return f"{DAYS}/{day.id}?came={result}"
 
     return _show_or_save(request, form, work, None, row=day)
 
 
 def edit(request: PageRequest) -> Response:
-    """Edit a visit. Once it is in the register, this adds a correcting line."""
+    """Edit a visit. Once it is in the register, this adds a correcting entry."""
     visit, day, visitor = _load_visit(request)
-    lines = operations.list_entries(request.db, visit.id)
+    entries = operations.list_entries(request.db, visit.id)
     stored = {**visit.as_dict(), **(structs.asdict(visitor.writer) if visitor.writer else {})}
     form_class = CorrectionForm if visit.state == State.DONE else ArrivalForm
     form = form_class(request.user.language, request.form or None, stored)
@@ -58,21 +58,23 @@ def edit(request: PageRequest) -> Response:
         leave_out(form, OF_THE_LETTER)
 
     def work(tx: Change) -> str:
-        if lines:
+        if entries:
             operations.correct(
-                tx, settings, visit.id, parse_id(request.form.get("seen", "")), form.data
+                tx, settings, visit.id, parse_id(request.form.get("seen", "")), **form.data
             )
         else:
-            operations.note(tx, settings, visit.id, form.data)
+            operations.note(tx, settings, visit.id, **form.data)
         return f"{VISITS}/{visit.id}"
 
-    return _show_or_save(request, form, work, visit, row=day, line=lines[-1] if lines else None)
+    return _show_or_save(
+        request, form, work, visit, row=day, entry=entries[-1] if entries else None
+    )
 
 
 def visit_page(request: PageRequest) -> Response:
     visit, day, visitor = _load_visit(request)
     values: dict[str, Any] = {
-        "lines": register.lines_of_visit(request, visit.id),
+        "entries": register.entries_of_visit(request, visit.id),
         "letter": visit.letter and store.get_letter(request.db, visit.letter),
         "recordings": recording.listed(request, visit, visitor),
     }

@@ -1,7 +1,7 @@
 """The list, the Excel export and the search results of the petitions sent to one body.
 
-It owes work on a petition until it has answered, and again if the accepted answer promises a result
-by a certain day.
+A body owes work on a petition until it has answered, and again if the accepted answer promises a
+result by a certain day.
 """
 
 from collections import Counter

@@ -1,7 +1,7 @@
 """Mails to bodies without an account.
 
-It covers the petitions of one letter of transfer, and each mail carries a new key (the secret part)
-for it.
+A link covers the petitions of one letter of transfer, and each mail carries a new key (the secret
+part) for it.
 """
 
 from collections.abc import Mapping

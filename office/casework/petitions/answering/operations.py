@@ -1,5 +1,7 @@
 """The steps of an answer: drafted, sent, or handed back as somebody else's."""
 
+from typing import Any
+
 from sqlalchemy import Connection, select
 
 from hub.clock import localtime
@@ -28,7 +30,7 @@ from office.papers.outgoing.tables import outgoing
 
 DRAFT = "draft"
 WORDS = ("text", "claim", "claim_reason", "notation")
-UNSENT = dict.fromkeys(("transfer", "sent_on", "due", "due_again"))
+UNSENT: dict[str, Any] = dict.fromkeys(("transfer", "sent_on", "due", "due_again"))
 
 
 def notify_body(tx: Change, petition: int, key: str, **facts: str | int) -> bool:

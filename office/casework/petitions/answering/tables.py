@@ -1,5 +1,4 @@
-"""How bodies are reached, and what they hand back. The answers are in `office.casework.petitions.tables`.
-"""
+"""How bodies are reached, and what they hand back. The answers are in `petitions.tables`."""
 
 from datetime import date
 

@@ -27,19 +27,24 @@ _DEED = re.compile(r"\bđã (?!có\b)[^\d]{1,120}\d", re.IGNORECASE)
 _CITED = re.compile(r"\b\d+/(?:\d{4}/)?[^\W\d][\w-]*(?:,? ngày \d[\d/-]*(?: tháng \d+ năm \d+)?)?")
 _BETWEEN_SENTENCES = re.compile(r"(?<=[.;?])(\s+)")
 
-Piece = tuple[str, str]
+Fragment = tuple[str, str]
 
 
-def highlight_answer(answer: str) -> list[list[Piece]]:
-    """Return each paragraph in pieces, with `CONCRETE`, `VAGUE` or no mark."""
+def highlight_answer(answer: str) -> list[list[Fragment]]:
+    """Return each paragraph in fragments, with `CONCRETE`, `VAGUE` or no mark."""
     lines = filter(str.strip, unicodedata.normalize("NFC", answer).splitlines())
     return [
-        [piece for value in _BETWEEN_SENTENCES.split(line) for piece in _pieces(value) if piece[0]]
+        [
+            fragment
+            for value in _BETWEEN_SENTENCES.split(line)
+            for fragment in _fragments(value)
+            if fragment[0]
+        ]
         for line in lines
     ]
 
 
-def _pieces(sentence: str) -> Iterator[Piece]:
+def _fragments(sentence: str) -> Iterator[Fragment]:
     """Split a sentence into pairs of text and `VAGUE`, `CONCRETE` or "".
 
     It is concrete if it names a time or reports a deed with a number, and has no evasive phrase.

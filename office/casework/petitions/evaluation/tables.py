@@ -1,8 +1,8 @@
 """What each place was told of a petition, and what it said. It holds no voter's name.
 
-It is told the answer, and may be asked to confirm that the work is done. `origin` is the place's
-own petition, which may have been merged into `petition`. `word` is the reply, and `way` is how the
-office heard it.
+A place is told the answer, and may be asked to confirm that the work is done. `origin` is the
+place's own petition, which may have been merged into `petition`. `word` is the reply, and `way` is
+how the office heard it.
 """
 
 from datetime import date

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.casework.petitions import store
@@ -45,18 +46,20 @@ def stop_asking(tx: Change, petition: int, today: date) -> None:
     sum_up(tx, petition, today)
 
 
-def record(tx: Change, petition: Petition, place: Place, today: date, **reply: str) -> None:
-    """Store a place's `word`, `way` and `remark`. Notify the committee of a new "not done"."""
-    save_voices(tx, petition.id, place, **reply, day=today)
+def record(
+    tx: Change, petition: Petition, place: Place, today: date, *, word: str, way: str, remark: str
+) -> None:
+    """Store a place's reply. Notify the committee of a new "not done"."""
+    save_voices(tx, petition.id, replace(place, word=word, way=way, remark=remark, day=today))
     sum_up(tx, petition.id, today)
-    if reply["word"] == Confirmation.NOT_DONE != place.word:
+    if word == Confirmation.NOT_DONE != place.word:
         link, facts = confirm_path(petition.id), {"code": petition.code, "place": place.title}
         _notify(tx, [petition.committee_unit], DENYING, link, facts)
 
 
-def save_voices(tx: Change, petition: int, place: Place, **reply: Any) -> None:
+def save_voices(tx: Change, petition: int, place: Place) -> None:
     values = {name: getattr(place, name) for name in (*REPLY_COLUMNS, "commune_unit", "group_unit")}
-    values |= {"place": place.title, **reply}
+    values["place"] = place.title
     for row in place.raised:
         if voice := place.kept.get(row.id):
             tx.update(voices, voice, **values)
@@ -70,11 +73,10 @@ def _notify_place(
     """Tell a place the answer. If `asking`, also ask it, unless it has said "done"."""
     asks = asking and place.word != Confirmation.DONE
     if asks:
-        save_voices(tx, petition.id, place, word=Confirmation.ASKED, day=today)
+        save_voices(tx, petition.id, replace(place, word=Confirmation.ASKED, day=today))
     else:
-        save_voices(
-            tx, petition.id, place, word="" if place.word == Confirmation.ASKED else place.word
-        )
+        word = "" if place.word == Confirmation.ASKED else place.word
+        save_voices(tx, petition.id, replace(place, word=word))
     facts = {"code": place.raised[0].code, "place": place.title}
     key, link = ASKING if asks else TELLING, confirm_path(petition.id)
     _notify(tx, [place.commune_unit, place.group_unit], key, link, facts)

@@ -27,12 +27,12 @@ AS_WRITTEN = (*DAYS, "identity", "reference", "text", "round", "level", "helping
 ANSWER_STATES = {State.ANSWERED: "sent", State.RETURNED: "returned", State.EVALUATED: "accepted"}
 
 
-def store(tx: Change, lines: Sequence[str]) -> int:
+def store(tx: Change, records: Sequence[str]) -> int:
     """Store the reader's records and return how many were new.
 
     A record that a colleague has imported meanwhile is skipped.
     """
-    rows = [_decoded(line) for line in lines]
+    rows = [_decoded(record) for record in records]
     same = petitions.c.identity.in_([row["identity"] for row in rows])
     stored = set(tx.connection.scalars(select(petitions.c.identity).where(same, OWN)))
     new = [row for row in rows if row["forced"] or row["identity"] not in stored]
@@ -49,8 +49,8 @@ def store(tx: Change, lines: Sequence[str]) -> int:
     return len(new)
 
 
-def _decoded(line: str) -> Fields:
-    values = msgspec.json.decode(line, type=Fields)
+def _decoded(record: str) -> Fields:
+    values = msgspec.json.decode(record, type=Fields)
     return values | {day: date.fromisoformat(values[day]) for day in DAYS if values[day]}
 
 

@@ -1,7 +1,7 @@
 """Scores texts by meaning, topic, words and place. Only the model's process imports this.
 
-Its `MEANING` slice holds that, and its `TOPIC` slice the text's topics. Whitening removes what all
-the vectors share.
+A vector's `MEANING` slice holds the text's meaning, and its `TOPIC` slice the text's topics.
+Whitening removes what all the vectors share.
 """
 
 from collections.abc import Container, Iterable, Mapping

@@ -78,7 +78,7 @@ class Wording(msgspec.Struct, frozen=True):
         return [part for part in results if padded[part] not in within]
 
     def marked(self, keys: Iterable[str]) -> list[tuple[str, bool]]:
-        """Cut the whole text into pieces, and say which are among these terms."""
+        """Cut the whole text into fragments, and say which are among these terms."""
         wanted, cuts = set(keys), [0]
         for term in (entry for entry in self.terms if entry.key in wanted):
             if len(cuts) > 1 and self.text[cuts[-1] : term.start].isspace():

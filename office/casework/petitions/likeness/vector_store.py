@@ -1,6 +1,6 @@
 """Which stored vectors are up to date, and how they are written and erased.
 
-It is up to date while its petition has the text and place from which it was made.
+A vector is up to date while its petition has the text and place from which it was made.
 """
 
 from collections.abc import Sequence

@@ -62,7 +62,6 @@ def _columns(meeting: VoterMeeting, values: Mapping[str, str]) -> dict[str, Any]
     return {
         "day": date.fromisoformat(values["day"]) if "day" in values else meeting.day,
         "hour": hour,
-        "place": meeting.place,
         "venue": within(values.get("venue", meeting.venue), LONGEST_VENUE),
     }
 
@@ -78,7 +77,7 @@ def issued(tx: Change, paper: OutgoingPaper) -> None:
     for name, request in requests.items():
         request.require_unchanged(str(getattr(meeting, name)))
     store.amend(
-        tx, meeting, _columns(meeting, {name: asked.value for name, asked in requests.items()})
+        tx, meeting, **_columns(meeting, {name: asked.value for name, asked in requests.items()})
     )
     if requests.keys() & {"day", "hour"}:
         host_views.ask_commune(tx, store.read(tx.connection, meeting.id))

@@ -180,5 +180,5 @@ def _choices(connection: Connection, meeting: VoterMeeting) -> dict[str, list[st
     local = [f"UBND {meeting.place}"] if meeting.commune else []
     return {
         "bodies": [*local, *connection.scalars(query.order_by(unit.c.name_order))],
-        "fields": [subject.name for subject in subjects(connection)],
+        "fields": [field.name for field in subjects(connection)],
     }

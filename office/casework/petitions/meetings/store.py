@@ -6,8 +6,9 @@ The session at hand is the one that the request works in.
 from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
+from msgspec import structs
 from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
@@ -40,6 +41,26 @@ HOSTING = f"{PATH}/hosting"
 OWN = "/my/meetings"
 MOST = 500  # meetings on one page; a province has about 130 a round
 ROUND_LASTS = timedelta(days=60)
+
+
+class MeetingColumns(TypedDict, total=False):
+    owner: str
+    unit: int | None
+    round: str
+    session: int | None
+    day: date
+    hour: str
+    ends: str
+    commune: int | None
+    place: str
+    venue: str
+    online: bool
+    link: str
+    delegates: str
+    voters: int | None
+    state: str
+    note: str
+    workspace: str
 
 
 class MeetingWithGroup(VoterMeeting, frozen=True):
@@ -96,18 +117,20 @@ def venue_of(language: str, meeting: VoterMeeting) -> str:
     )
 
 
-def add(tx: Change, **values: Any) -> int:
+def add(tx: Change, **values: Unpack[MeetingColumns]) -> int:
     blank = dict.fromkeys(("place", "venue", "link", "delegates", "note"), "")
     usual = {"owner": tx.by.actor, "state": Stage.PLANNED, "online": False}
-    return int(tx.insert(meetings, **blank | usual | values))
+    row: dict[str, object] = {**blank, **usual, **values}
+    return int(tx.insert(meetings, **row))
 
 
-def amend(tx: Change, meeting: VoterMeeting, values: dict[str, Any]) -> None:
+def amend(tx: Change, meeting: VoterMeeting, **values: Unpack[MeetingColumns]) -> None:
     """Update a meeting. If its time or place changes, the commune must confirm it again.
 
     Its petitions follow, unless they are sent or were corrected by hand.
     """
-    moved = any(values[name] != getattr(meeting, name) for name in ("day", "hour", "place"))
+    wanted = structs.replace(meeting, **values)
+    moved = (wanted.day, wanted.hour, wanted.place) != (meeting.day, meeting.hour, meeting.place)
     again = {"state": Stage.PLANNED} if moved and meeting.state in OPEN else {}
     tx.update(meetings, meeting.id, **values, **again)
     today = localtime(tx.now).date()

@@ -53,7 +53,7 @@ def _save(tx: Change, request: PageRequest) -> int | None:
     }
     values["session"] = store.session_of(tx.connection, request, values["round"])
     if meeting:
-        store.amend(tx, meeting, values)
+        store.amend(tx, meeting, **values)
     saved = store.read(tx.connection, meeting.id if meeting else store.add(tx, **values))
     if meeting is None or (meeting.day, meeting.hour, meeting.place) != (
         saved.day,

@@ -1,7 +1,7 @@
 """The commune's side: passes a petition up, and applies what the province says about it.
 
-The province sends statuses, which say that it arrived or was refused, and replies, which answer or
-return it; a higher `revision` is newer.
+The province sends statuses, which say that a petition arrived or was refused, and replies, which
+answer or return it; a higher `revision` is newer.
 """
 
 from msgspec.structs import replace

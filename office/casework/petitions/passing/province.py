@@ -15,7 +15,7 @@ from office.casework.petitions import store
 from office.casework.petitions.directory import Directory
 from office.casework.petitions.likeness.lineage import family, is_free
 from office.casework.petitions.meetings.store import round_under_way
-from office.casework.petitions.passing.tables import PetitionArrival, arrivals
+from office.casework.petitions.passing.tables import PetitionOrigin, origins
 from office.casework.petitions.rules import Level, Result, Source, State
 from office.casework.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.kit.changes import Change
@@ -39,10 +39,10 @@ from office.papers.exchange.tables import State as PackageState
 from office.text.privacy.detection import mask_answer
 from office.text.privacy.reporters import mask_personal_data
 
-ARRIVALS = select(
-    arrivals,
+ORIGINS = select(
+    origins,
     *inbox.c["sender", "sender_name", "own_id", "addressee", "document", "code", "issued"],
-).join_from(arrivals, inbox)
+).join_from(origins, inbox)
 _LEAST_DONE_FIRST = (
     Result.NOT_RESOLVED,
     Result.PLANNED,
@@ -52,8 +52,8 @@ _LEAST_DONE_FIRST = (
 )
 
 
-class ArrivedPetition(PetitionArrival, frozen=True):
-    """An arrival, with the columns of its package that a reply needs."""
+class ArrivedPetition(PetitionOrigin, frozen=True):
+    """An origin, with the columns of its package that a reply needs."""
 
     sender: str
     sender_name: str
@@ -64,8 +64,8 @@ class ArrivedPetition(PetitionArrival, frozen=True):
     issued: date | None
 
 
-def arrival_of(connection: Connection, petition: int) -> ArrivedPetition | None:
-    return fetch_first(connection, ArrivedPetition, ARRIVALS.where(arrivals.c.petition == petition))
+def origin_of(connection: Connection, petition: int) -> ArrivedPetition | None:
+    return fetch_first(connection, ArrivedPetition, ORIGINS.where(origins.c.petition == petition))
 
 
 def take_petition(tx: Change, package: InboxMessage, passed: PassedPetition) -> PackageState | None:
@@ -78,7 +78,7 @@ def take_petition(tx: Change, package: InboxMessage, passed: PassedPetition) -> 
     if not is_listed_as(tx.connection, Relation.COMMUNE, package.sender):
         return None
     same = inbox.c.sender == package.sender, inbox.c.document == package.document
-    if tx.connection.execute(ARRIVALS.where(*same)).first():
+    if tx.connection.execute(ORIGINS.where(*same)).first():
         return PackageState.DOUBLE
     today = localtime(tx.now).date()
     petition = store.add(
@@ -90,7 +90,7 @@ def take_petition(tx: Change, package: InboxMessage, passed: PassedPetition) -> 
         round=round_under_way(tx.connection, today),
         **Directory(tx.connection).place(territory_of(package.sender_name), today),
     )
-    new = arrivals.insert().values(
+    new = origins.insert().values(
         petition=petition,
         package=package.id,
         received=passed.received,
@@ -115,11 +115,11 @@ def may_return(connection: Connection, petition: Petition) -> bool:
 
 def send_back(tx: Change, petition: int, reason: str) -> None:
     """Return a petition to its commune. Here the reason closes it, as the council's own answer."""
-    arrival = arrival_of(tx.connection, petition)
-    if not arrival or not may_return(tx.connection, store.load_petition(tx.connection, petition)):
+    origin = origin_of(tx.connection, petition)
+    if not origin or not may_return(tx.connection, store.load_petition(tx.connection, petition)):
         raise UserError("petitions.moved_on")
-    tx.connection.execute(arrivals.update().filter_by(petition=petition).values(returned=reason))
-    today, body = localtime(tx.now).date(), arrival.addressee
+    tx.connection.execute(origins.update().filter_by(petition=petition).values(returned=reason))
+    today, body = localtime(tx.now).date(), origin.addressee
     store.move(tx, petition, State.CLASSIFIED, level=Level.COUNCIL, body=body, unit=None)
     store.move(tx, petition, State.SENT, sent_on=today)
     store.move(tx, petition, State.ANSWERED, answered_on=today)
@@ -131,7 +131,7 @@ def send_back(tx: Change, petition: int, reason: str) -> None:
         body=body,
         state="accepted",
         day=today,
-        text=text("vi", "passing.returned_to", body=arrival.sender_name, reason=reason),
+        text=text("vi", "passing.returned_to", body=origin.sender_name, reason=reason),
         claim=Result.EXPLAINED,
         **dict.fromkeys(("notation", "claim_reason", "verdict"), ""),
     )
@@ -145,16 +145,16 @@ def reply_to_changes(tx: Change) -> None:
     """
     changed = {int(id) for id, is_new in tx.touched.get(petitions.name, {}).items() if not is_new}
     given = [int(id) for id in tx.touched.get(answers.name, {})]
-    if not (changed or given) or not tx.connection.scalar(select(arrivals.c.petition).limit(1)):
+    if not (changed or given) or not tx.connection.scalar(select(origins.c.petition).limit(1)):
         return
     for ids in chunked(given):
         changed.update(
             tx.connection.scalars(select(answers.c.petition).where(answers.c.id.in_(ids)))
         )
     for ids in chunked(sorted(_with_dependents(tx.connection, changed))):
-        query = ARRIVALS.where(arrivals.c.petition.in_(ids))
-        for arrival in fetch_all(tx.connection, ArrivedPetition, query):
-            _reply(tx, arrival)
+        query = ORIGINS.where(origins.c.petition.in_(ids))
+        for origin in fetch_all(tx.connection, ArrivedPetition, query):
+            _reply(tx, origin)
 
 
 def _with_dependents(connection: Connection, changed: set[int]) -> set[int]:
@@ -171,30 +171,30 @@ def _with_dependents(connection: Connection, changed: set[int]) -> set[int]:
     return result
 
 
-def _reply(tx: Change, arrival: ArrivedPetition) -> None:
+def _reply(tx: Change, origin: ArrivedPetition) -> None:
     """Queue a reply with the petition's present outcome, unless the last one said the same."""
-    parts = {part.id: part for part in _counted_as(tx.connection, arrival.petition)}
-    returned = arrival.returned or ("" if parts else text("vi", "passing.became_letter"))
+    parts = {part.id: part for part in _counted_as(tx.connection, origin.petition)}
+    returned = origin.returned or ("" if parts else text("vi", "passing.became_letter"))
     answer = None if returned else _joint_answer(tx.connection, parts.values())
     fingerprint = _fingerprint(answer, returned)
-    if fingerprint == arrival.fingerprint:
+    if fingerprint == origin.fingerprint:
         return
-    revision = next_revision(arrival.revision, tx.now)
+    revision = next_revision(origin.revision, tx.now)
     cited = DocumentReference(
-        organ=arrival.sender, code=arrival.code, id=arrival.document, issued=arrival.issued
+        organ=origin.sender, code=origin.code, id=origin.document, issued=origin.issued
     )
     document = make_document(
-        Organ(arrival.own_id, arrival.addressee),
-        Organ(arrival.sender, arrival.sender_name),
+        Organ(origin.own_id, origin.addressee),
+        Organ(origin.sender, origin.sender_name),
         tx.now,
-        code=store.load_petition(tx.connection, arrival.petition).code,
-        subject=text("vi", "passing.reply_subject", code=arrival.code),
+        code=store.load_petition(tx.connection, origin.petition).code,
+        subject=text("vi", "passing.reply_subject", code=origin.code),
         answers=(cited,),
     )
     reply = Reply(revision=revision, answer=answer, returned=returned)
-    package = queue_data(tx, document, reply, _readable(arrival, reply))
-    sent = arrivals.update().values(fingerprint=fingerprint, revision=revision, reply=package)
-    tx.connection.execute(sent.filter_by(petition=arrival.petition))
+    package = queue_data(tx, document, reply, _readable(origin, reply))
+    sent = origins.update().values(fingerprint=fingerprint, revision=revision, reply=package)
+    tx.connection.execute(sent.filter_by(petition=origin.petition))
 
 
 def _fingerprint(answer: PassedAnswer | None, returned: str) -> str:
@@ -261,11 +261,11 @@ def _accepted_answer(connection: Connection, petition: Petition) -> PassedAnswer
     )
 
 
-def _readable(arrival: ArrivedPetition, reply: Reply) -> list[str]:
+def _readable(origin: ArrivedPetition, reply: Reply) -> list[str]:
     if reply.returned:
-        return [text("vi", "passing.returned_to", body=arrival.sender_name, reason=reply.returned)]
+        return [text("vi", "passing.returned_to", body=origin.sender_name, reason=reply.returned)]
     if (answer := reply.answer) is None:
-        return [text("vi", "passing.withdrawn", body=arrival.addressee)]
+        return [text("vi", "passing.withdrawn", body=origin.addressee)]
     heading = " · ".join(filter(None, (answer.body, answer.notation, format_value(answer.day))))
     result = text("vi", f"petitions.result_{answer.result}") if answer.result else ""
     return [heading, answer.text, result, answer.reason]

@@ -8,7 +8,7 @@ from hub.errors import UserError
 from office.casework.petitions.passing import views
 from office.casework.petitions.passing.commune import take_reply, take_status
 from office.casework.petitions.passing.province import reply_to_changes, take_petition
-from office.casework.petitions.passing.tables import arrivals, passes
+from office.casework.petitions.passing.tables import origins, passes
 from office.casework.petitions.permissions import KEEP
 from office.casework.petitions.store import PATH
 from office.kit.changes import CHANGED, Change
@@ -27,7 +27,7 @@ def erase_petitions(tx: Change, subjects: Collection[str]) -> None:
     parsed = map(Subject.parse, subjects)
     if not (ids := [subject.id for subject in parsed if subject.kind == "petition"]):
         return
-    arrived = select(inbox).join_from(inbox, arrivals).where(arrivals.c.petition.in_(ids))
+    arrived = select(inbox).join_from(inbox, origins).where(origins.c.petition.in_(ids))
     for package in fetch_all(tx.connection, InboxMessage, arrived):
         erase_package(tx, package)
     sent = outbox.update().where(

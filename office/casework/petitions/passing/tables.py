@@ -52,7 +52,7 @@ class PetitionPass(Record, frozen=True):
 
 
 # In a province.
-arrivals = Table(
+origins = Table(
     "petition_arrival",
     office,
     Column("petition", ForeignKey(petitions.c.id), primary_key=True, autoincrement=False),
@@ -65,10 +65,10 @@ arrivals = Table(
 )
 
 
-class PetitionArrival(Record, frozen=True):
+class PetitionOrigin(Record, frozen=True):
     """A province's record of a petition that a commune passed up."""
 
-    stored_in = arrivals
+    stored_in = origins
 
     petition: int
     package: int
@@ -82,4 +82,4 @@ class PetitionArrival(Record, frozen=True):
 
 
 citizen_words.masked(passes.c.petition, Whose.PETITION, "returned")
-citizen_words.masked(arrivals.c.petition, Whose.PETITION, "returned", places=("place",))
+citizen_words.masked(origins.c.petition, Whose.PETITION, "returned", places=("place",))

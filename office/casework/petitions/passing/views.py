@@ -24,6 +24,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.shortcuts import or_404
 from office.kit.subjects import Subject
+from office.papers.exchange.edxml.statuses import StatusCode
 from office.papers.exchange.levels import superior_of
 from office.papers.exchange.outbox import send_again
 from office.papers.exchange.tables import Fault, outbox
@@ -50,27 +51,28 @@ def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
         return None
     keeps = may(actor_of(request), KEEP, petition)
     sent = commune.last_pass(request.db, petition.id)
-    arrival = province.arrival_of(request.db, petition.id)
+    origin = province.origin_of(request.db, petition.id)
     offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(petition)
     superior = superior_of(request.db) if offered else None
-    if not (sent or arrival or superior):
+    if not (sent or origin or superior):
         return None
     return {
         "petition": petition,
         "keeps": keeps,
         "superior": superior,
         "sent": sent,
-        "arrival": arrival,
+        "codes": StatusCode,
+        "origin": origin,
         "package": _last_package(request.db, petition.id),
-        "is_open": arrival or (sent and commune.is_open(request.db, sent)),
-        "may_return": keeps and arrival and province.may_return(request.db, petition),
+        "is_open": origin or (sent and commune.is_open(request.db, sent)),
+        "may_return": keeps and origin and province.may_return(request.db, petition),
     }
 
 
 def _last_package(connection: Connection, petition: int) -> _PackageState | None:
     sent = commune.last_pass(connection, petition)
-    arrival = province.arrival_of(connection, petition)
-    id = sent.package if sent else arrival and arrival.reply
+    origin = province.origin_of(connection, petition)
+    id = sent.package if sent else origin and origin.reply
     query = select(*outbox.c["id", "queued_at", "ended_at", "fault"]).filter_by(id=id)
     return fetch_first(connection, _PackageState, query)
 
@@ -115,11 +117,11 @@ def pass_up(request: PageRequest) -> Response:
 
 def send_back(request: PageRequest) -> Response:
     petition = _get_petition(request.db, request)
-    arrival = or_404(province.arrival_of(request.db, petition.id))
+    origin = or_404(province.origin_of(request.db, petition.id))
     return confirm_action(
         request,
         "passing.send_back",
-        f"{petition.code} · {arrival.sender_name}",
+        f"{petition.code} · {origin.sender_name}",
         lambda tx, reason: province.send_back(tx, petition.id, reason),
     )
 

@@ -110,14 +110,14 @@ class Figures:
         """
         names = ("commune", "place") if dimension == "place" else (dimension,)
         named = self._places() if dimension == "place" else self._naming(dimension)
-        columns, lines = petitions.c[(*names, "result")], dict[object, ReportRow]()
+        columns, breakdown = petitions.c[(*names, "result")], dict[object, ReportRow]()
         counted = select(*columns, func.count()).where(COUNTED, self.scope).group_by(*columns)
         for *values, result, count in self.connection.execute(counted.order_by(*columns)):
-            line = named(*values)
-            lines.setdefault(tuple(line.filters.items()), line).counts[result] += count
+            row = named(*values)
+            breakdown.setdefault(tuple(row.filters.items()), row).counts[result] += count
         unknown = self._unknown()
         return sorted(
-            lines.values(),
+            breakdown.values(),
             key=lambda report_row: (
                 report_row.label == unknown,
                 -report_row.total,
@@ -182,9 +182,9 @@ def _count(groups: Sequence[_Group], filters: Filters) -> int:
     return sum(group.size for group in groups if group.passes(filters))
 
 
-def sum_of(lines: Sequence[ReportRow], language: str) -> ReportRow:
+def sum_of(breakdown: Sequence[ReportRow], language: str) -> ReportRow:
     return ReportRow(
-        text(language, "report.sum"), {}, sum((line.counts for line in lines), Counter())
+        text(language, "report.sum"), {}, sum((row.counts for row in breakdown), Counter())
     )
 
 
@@ -216,10 +216,10 @@ def totals(figures: Figures) -> dict[str, Any]:
     """Return the total, and the counts by field, level, committee, body and result, by label."""
     shared: dict[str, Counter[str]] = {}
     for dimension in ("field", "level", "committee", "body"):
-        lines, shared[f"by_{dimension}"] = figures.by(dimension), Counter()
-        for line in lines:
-            shared[f"by_{dimension}"][line.label] += line.total
-    whole = sum_of(lines, figures.language)
+        breakdown, shared[f"by_{dimension}"] = figures.by(dimension), Counter()
+        for row in breakdown:
+            shared[f"by_{dimension}"][row.label] += row.total
+    whole = sum_of(breakdown, figures.language)
     results = {
         result_label(figures.language, result): whole.counts[result]
         for result in RESULTS

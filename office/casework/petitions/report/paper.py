@@ -209,11 +209,14 @@ def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
         yield Paragraph(say("report.paper_more", count=_figure(rest)))
 
 
-def _table(dimension: str, lines: Sequence[ReportRow]) -> Table:
-    def cells(place: object, line: ReportRow) -> tuple[str, ...]:
-        counts = (line.total, *(line.counts[result] for result in RESULTS))
-        return (str(place), line.label, *map(_figure, counts))
+def _table(dimension: str, breakdown: Sequence[ReportRow]) -> Table:
+    def cells(place: object, row: ReportRow) -> tuple[str, ...]:
+        counts = (row.total, *(row.counts[result] for result in RESULTS))
+        return (str(place), row.label, *map(_figure, counts))
 
     heads = (say("report.ordinal"), say(f"report.head_{dimension}"), say("report.total"))
-    rows = (*(cells(*line) for line in enumerate(lines, 1)), cells("", sum_of(lines, OFFICIAL)))
+    rows = (
+        *(cells(*row) for row in enumerate(breakdown, 1)),
+        cells("", sum_of(breakdown, OFFICIAL)),
+    )
     return Table((*heads, *(result_label(OFFICIAL, result) for result in RESULTS)), rows, WIDTHS)

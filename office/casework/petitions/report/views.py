@@ -50,10 +50,15 @@ def page(request: PageRequest) -> Response:
     by = by if by in DIMENSIONS else DIMENSIONS[0]
     round = get_round(request)
     counted = Figures(request.db, round, localtime(request.now).date(), language)
-    lines, reports = counted.by(by), Reports(request.db, fingerprint_of_round(round))
+    breakdown, reports = counted.by(by), Reports(request.db, fingerprint_of_round(round))
     values: dict[str, object] = {"summary": counted.summary()}
     values["rounds"] = [*figures.rounds(request.db), None]
-    values |= {"by": by, "lines": lines, "whole": figures.sum_of(lines, language), "round": round}
+    values |= {
+        "by": by,
+        "breakdown": breakdown,
+        "whole": figures.sum_of(breakdown, language),
+        "round": round,
+    }
     values |= {"reports": reports, "draft_path": paper_path(reports.current_subject)}
     values |= {
         "note": _note(request, round),

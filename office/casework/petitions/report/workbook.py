@@ -32,10 +32,10 @@ def sheets_of(figures: Figures) -> Sheets:
     heads = [t("report.figure"), t("report.number"), t("report.out_of")]
     sheets: Sheets = {t("report.summary"): (heads, summary)}
     for dimension in DIMENSIONS:
-        lines = figures.by(dimension)
-        lines.append(sum_of(lines, figures.language))
+        breakdown = figures.by(dimension)
+        breakdown.append(sum_of(breakdown, figures.language))
         rows = [
-            [line.label, line.total, *(line.counts[result] for result in RESULTS)] for line in lines
+            [row.label, row.total, *(row.counts[result] for result in RESULTS)] for row in breakdown
         ]
         sheets[t(f"report.by_{dimension}")] = [t(f"report.head_{dimension}"), *counts], rows
     return sheets

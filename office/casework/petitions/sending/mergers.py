@@ -1,7 +1,7 @@
 """Passes a merged body's unsettled petitions to its heir. Settled ones keep the old name.
 
-Its heir is the unit that it was merged into. A petition is unsettled until it is evaluated with a
-result that leaves no work to do.
+A body's heir is the unit that it was merged into. A petition is unsettled until it is evaluated
+with a result that leaves no work to do.
 """
 
 from sqlalchemy import select

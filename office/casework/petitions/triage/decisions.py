@@ -19,7 +19,7 @@ from office.casework.petitions.triage.bodies import CurrentBodies
 from office.casework.petitions.triage.phrases import TokenizedText
 
 LATEST = 1500  # about a term
-READ = 1000  # letters of a text; its subject is said by then
+READ = 1000  # letters of a text; its topic is said by then
 PER_PAIR, CANDIDATES = 30, 20  # these bound the work of one search
 ALIKE = 0.1  # of a petition's pairs of words, the rare ones counting most
 SAME = 0.7  # of the pairs of both texts

@@ -98,7 +98,7 @@ class Case(Struct, frozen=True):
             Kind.SIMILAR: _agreed(similar, "level", MIN_SIMILAR),
             Kind.FIELD_PRACTICE: _agreed(self._in_field(), "level", MIN_PRACTICE),
         }
-        # Voters often address the wrong level, so a subject that says otherwise means doubt.
+        # Voters often address the wrong level, so a topic that says otherwise means doubt.
         stated = {match.meaning for match in (*addressed, *matches.kept_by)}
         return _uncontradicted(found, stated, copies, "level")
 

@@ -61,7 +61,7 @@ class TokenizedText:
         return frozenset(pair for pair in pairwise(words) if all(pair))
 
     def marked(self, phrase_matches: Iterable[PhraseMatch]) -> Iterator[tuple[str, bool]]:
-        """Yield the whole text in pieces, and whether each is underlined."""
+        """Yield the whole text in fragments, and whether each is underlined."""
         at = 0
         for phrase_match in _without_overlaps(phrase_matches):
             yield self.text[at : phrase_match.start], False

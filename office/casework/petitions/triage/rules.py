@@ -1,7 +1,7 @@
 """Decides which kinds of evidence have been right often enough to be shown.
 
-Each is tested by replaying the council's earlier decisions. A `presumed` kind is shown until it
-fails; any other must first be proven.
+Each kind is tested by replaying the council's earlier decisions. A `presumed` kind is shown until
+it fails; any other must first be proven.
 """
 
 from collections import Counter

@@ -53,7 +53,7 @@ class Guess(Struct, frozen=True, kw_only=True):
     body_suggestions: dict[str, Suggestion]  # who leads, if the clerk chooses that level
     matches: Matches
     letter: list[PhraseMatch]  # words of a complaint or a denunciation
-    marked: list[tuple[str, bool]]  # the text in pieces, and whether each is underlined
+    marked: list[tuple[str, bool]]  # the text in fragments, and whether each is underlined
 
     @property
     def bodies(self) -> dict[str, str]:
@@ -125,8 +125,8 @@ class Guesser:
         )
 
     def usual_body(self, field: str) -> str:
-        subject = self.directory.fields.get(normalize_text(field))
-        return self._bodies.of_field(subject.body if subject else "")
+        listed = self.directory.fields.get(normalize_text(field))
+        return self._bodies.of_field(listed.body if listed else "")
 
     def known_bodies(self) -> set[str]:
         return {
@@ -139,12 +139,16 @@ class Guesser:
     @cached_property
     def _vocabulary(self) -> Vocabulary:
         """The phrases that point to the council's fields and bodies, and each field's body."""
-        subjects, current = self.directory.fields.values(), self._bodies.name
+        policy_fields, current = self.directory.fields.values(), self._bodies.name
         keywords = [
-            (word, subject.name) for subject in subjects for word in parse_phrases(subject.keywords)
+            (word, policy_field.name)
+            for policy_field in policy_fields
+            for word in parse_phrases(policy_field.keywords)
         ]
         titles = [
-            (word, subject.name) for subject in subjects for word in parse_phrases(subject.name)
+            (word, policy_field.name)
+            for policy_field in policy_fields
+            for word in parse_phrases(policy_field.name)
         ]
         units = self.directory.units.values()
         departments = [
@@ -157,11 +161,12 @@ class Guesser:
             departments=tuple(filter(all, departments)),
             services=tuple(filter(all, services)),
             field_bodies=tuple(
-                (subject.name, self.usual_body(subject.name)) for subject in subjects
+                (policy_field.name, self.usual_body(policy_field.name))
+                for policy_field in policy_fields
             ),
             field_committees=tuple(
-                (subject.name, current(self.directory.field(subject.name)["committee"]))
-                for subject in subjects
+                (policy_field.name, current(self.directory.field(policy_field.name)["committee"]))
+                for policy_field in policy_fields
             ),
         )
 

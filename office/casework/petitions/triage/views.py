@@ -199,8 +199,8 @@ def _form_values(request: PageRequest, form: TriageForm, guess: Guess) -> dict[s
 def _offered(
     guesser: Guesser, guess: Guess, values: dict[str, str], declining: set[str]
 ) -> dict[str, object]:
-    subjects = guesser.directory.fields.values()
-    names = sorted((subject.name for subject in subjects), key=normalize_text)
+    policy_fields = guesser.directory.fields.values()
+    names = sorted((policy_field.name for policy_field in policy_fields), key=normalize_text)
     return {
         "choices": CHOICES,
         "bodies": guess.bodies | ({values["level"]: values["body"]} if values["body"] else {}),

@@ -134,7 +134,7 @@ def test_an_address_gets_one_mail_for_all_kinds(council, smtp):
 
 @pytest.mark.slow
 def test_reminders_that_do_not_fit_go_in_a_further_mail(council, smtp, monkeypatch):
-    monkeypatch.setattr(mail, "MAX_LINES", 2)
+    monkeypatch.setattr(mail, "MAX_PARAGRAPHS", 2)
     council.petition(6, POWER)
     council.task(4, POWER)
     council.feedback(3, POWER)

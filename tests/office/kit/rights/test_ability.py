@@ -76,7 +76,8 @@ class Council(Workshop):
         values = {"day": self.today + WEEK, "starts": "08:00", "ends": "11:00", "place": "Trụ sở"}
         values |= {"kind": "regular", "points": "", "note": ""}
         with self.change() as tx:
-            return schedule.plan(tx, values | {"person": person, "host": "Bà Ngà"}, "once", None)[0]
+            new = schedule.NewDay(**values, person=person, host="Bà Ngà")
+            return schedule.plan(tx, new, "once", None)[0]
 
 
 def offered(user, path: str) -> list[str]:

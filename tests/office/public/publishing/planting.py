@@ -81,7 +81,7 @@ def _plan_meetings(tx: Change) -> None:
     meetings.add(tx, **same, venue="Báo cáo zzchuaxacnhan")
     one = {"day": day, "starts": "08:00", "ends": "11:00", "kind": "regular", "place": "Phòng 2"}
     one |= {"points": "", "note": "zztiepdan", "person": "A5", "host": "Bà Hà"}
-    schedule.plan(tx, one, "once", None)
+    schedule.plan(tx, schedule.NewDay(**one), "once", None)
 
 
 def _report(papers: Papers) -> list[str]:

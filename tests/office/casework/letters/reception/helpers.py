@@ -15,9 +15,8 @@ def plan(backoffice: BackOffice, ahead: int = 0) -> None:
     day = {"day": localtime(backoffice.now).date() + timedelta(days=ahead), "kind": "regular"}
     day |= {"starts": "07:30", "ends": "11:30", "place": "Trụ sở", "points": "", "note": ""}
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
-        schedule.plan(
-            tx, day | {"person": SON, "host": "Cao Đình Quốc Sơn, Trưởng ban"}, "once", None
-        )
+        new = schedule.NewDay(**day, person=SON, host="Cao Đình Quốc Sơn, Trưởng ban")
+        schedule.plan(tx, new, "once", None)
 
 
 def fill(clerk: Visitor, path: str, **typed: str) -> int:
