@@ -1,9 +1,4 @@
-"""Lays out the briefs of a whole meeting for printing.
-
-A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
-records. A line is one quotation or record. Its lead is the headings above it, and its aside is the
-drafter's answer or the record's state.
-"""
+"""Lays out the briefs of a whole meeting for printing."""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
@@ -18,7 +13,6 @@ from office.text.official.document import Paragraph, Printout, Style
 
 
 def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Printout:
-    """Lay out the briefs under their items' headings."""
     language = request.user.language
     t = partial(text, language)
     blocks = [Paragraph(t("item_briefs.about"), Style.BASIS)]
@@ -43,9 +37,6 @@ def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Pr
 
 
 def _paragraphs(language: str, line: Line) -> Iterator[Paragraph]:
-    """Yield the printed paragraphs of one line: its lead, its text with the source, and
-    its aside.
-    """
     t = partial(text, language)
     # A copy keeps no colours, so changed words are named.
     words = "".join(

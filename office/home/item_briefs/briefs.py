@@ -1,9 +1,4 @@
-"""Puts together an item's brief for one reader. Rights are checked on every request.
-
-A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
-records. It has parts, which have lines. A place is a session with an agenda item. A line's lead is
-the headings above its quotation.
-"""
+"""Puts together an item's brief for one reader. Rights are checked on every request."""
 
 import re
 from collections.abc import Collection
@@ -91,7 +86,6 @@ def open_places(connection: Connection, reader: Reader, item: str) -> list[Place
 
 
 def _hidden_keys(connection: Connection, places: Collection[Place]) -> set[str]:
-    """Return the keys of the lines that a clerk has hidden for these items."""
     hidden = hidden_lines.c
     here = or_(*((hidden.session == session) & (hidden.item == item) for session, item in places))
     return set(connection.scalars(select(hidden.line).where(here)))

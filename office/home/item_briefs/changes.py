@@ -1,8 +1,4 @@
-"""Quotes the clauses in which two versions of a paper differ.
-
-The result is an extract: the chosen quotations, and the number of all changes. A lead-in is the
-sentence that introduces a list.
-"""
+"""Quotes the clauses in which two versions of a paper differ."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -68,7 +64,6 @@ def _quote_clause(
 
 
 def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
-    """Quote each table row's changed cells under the row's name, each after its column's title."""
     rows: dict[tuple[Place, Fate, int, int], list[CellChange]] = {}
     for difference in changed:
         clause = difference.new or difference.old
@@ -101,7 +96,6 @@ def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
 
 
 def _is_renumbering(cell: CellChange) -> bool:
-    """Return whether a cell only numbers its row."""
     return cell.column.upper().replace(" ", "") in ("STT", "TT", "SỐTT")
 
 
@@ -113,7 +107,6 @@ def _rank_of_row(row: Quotation) -> int:
 
 
 def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:
-    """Return whether a clause's text runs on into the cells of a table below it."""
     return any(
         cell.in_table and cell.parent and f"{cell.parent.words} {cell.text}" in clause.text
         for cell in paragraphs
@@ -121,7 +114,6 @@ def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:
 
 
 def _height_on_page(clause: Clause, paragraphs: Sequence[Paragraph]) -> int:
-    """Return the `y` of the paragraph with which a clause begins, or 0 if none is found."""
     for paragraph in paragraphs:
         if paragraph.page == clause.page and clause.text.startswith(paragraph.words[:OPENING]):
             return paragraph.y
@@ -140,7 +132,6 @@ def _rank(difference: ClauseDiff) -> int:
 
 
 def _lead_ins(clause: Clause, clauses: Sequence[Clause]) -> list[str]:
-    """Return the heading or lead-in of the article and the clause that a unit belongs to."""
     above: dict[int, str] = {}
     for other in clauses:
         if other is clause:

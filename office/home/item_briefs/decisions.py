@@ -1,8 +1,7 @@
 """Selects the clauses of a draft that set an amount, a rate, a date or a duty.
 
-The result is an extract: a few quotations, and the number of all clauses. A clause's weight is the
-index in `KINDS` of what it sets, so 0 is the most important; -1 is an opening clause that only says
-what the draft is for. A lead-in is the sentence that introduces a list.
+A clause's weight is the index in `KINDS` of what it sets, so 0 is the most important; -1 is an
+opening clause that only says what the draft is for.
 """
 
 import re
@@ -57,8 +56,6 @@ _SETS_FIGURES = re.compile(r"(?i)\b(?:mức|giá|phí|tỷ lệ|dự toán|vốn
 
 
 class Candidate(NamedTuple):
-    """A clause that may be quoted, with what decides its rank."""
-
     position: int
     weight: int  # the index of its weightiest kind
     turn: int  # how many of that weight its list has before it
@@ -103,7 +100,6 @@ def select_decisions(paragraphs: Sequence[Paragraph]) -> Extract:
 
 
 def _largest_amount(text: str) -> float:
-    """Return the largest sum of money that a text names, in đồng."""
     amounts = [0.0]
     for figure, unit in _MONEY.findall(text):
         number = float(figure.replace(".", "").replace(",", "."))
@@ -127,7 +123,6 @@ def _first_table(paragraphs: Sequence[Paragraph]) -> Quotation | None:
 def _candidates(
     clauses: Sequence[list[Paragraph]], paragraphs: Sequence[Paragraph]
 ) -> Iterator[Candidate]:
-    """Yield the clauses that set something and are short enough to quote."""
     tabled = {paragraph.parent for paragraph in paragraphs if paragraph.in_table}
     turns: Counter[tuple[Paragraph | None, int]] = Counter()
     for position, clause in enumerate(clauses):

@@ -1,9 +1,4 @@
-"""Chooses the quotations for agenda items' briefs in a background job, and loads them.
-
-A brief is a one-page digest of an item. An extract is the quotations chosen from one version of a
-paper, or from its changes `against` an earlier version. A rendition is the PDF and the page
-pictures made from one uploaded file.
-"""
+"""Chooses the quotations for agenda items' briefs in a background job, and loads them."""
 
 from collections.abc import Collection, Iterable
 from typing import Any
@@ -43,8 +38,6 @@ _SELECTORS = {
 
 
 class BriefVersion(Struct, frozen=True):
-    """What a brief needs to know of a document's version."""
-
     id: int
     document: int
     number: int
@@ -65,7 +58,6 @@ class PrepareArgs(Struct, frozen=True):
 
 
 def load_versions(connection: Connection, condition: ColumnElement[bool]) -> list[BriefVersion]:
-    """Return the versions with pages that meet a condition, the newest of each document last."""
     query = select_versions(condition & (renditions.c.state == "ready"))
     rows = connection.execute(query.order_by(versions.c.document, versions.c.number))
     return [msgspec.convert(row, BriefVersion, from_attributes=True) for row in rows]
@@ -103,14 +95,12 @@ def prepare_issued(tx: Change) -> None:
 
 
 def _enqueue(connection: Connection, wanted: Iterable[int]) -> None:
-    """Queue the job for each of these versions that is not queued yet."""
     queued = {args.version for args in active_args(connection, PREPARE)}
     for version in sorted(set(wanted) - queued):
         enqueue(connection, PREPARE, PrepareArgs(version))
 
 
 def _key(version: BriefVersion, against: BriefVersion | None) -> dict[str, object]:
-    """Return the primary key of a version's extract, or of its changes from another version."""
     part = PartName.CHANGES if against else PARTS[version.kind]
     return {
         "rendition": version.rendition,
@@ -120,7 +110,6 @@ def _key(version: BriefVersion, against: BriefVersion | None) -> dict[str, objec
 
 
 def _prepare(job: Job[PrepareArgs]) -> None:
-    """Store a version's extract, and for a main text its changes from each earlier version."""
     document = select(versions.c.document).filter_by(id=job.args.version).correlate(None)
     condition = documents.c.id.in_(document) & documents.c.kind.in_(PARTS)
     with job.office.connect() as connection:

@@ -1,8 +1,4 @@
-"""Tells which points of an appraisal concern an item, where it appraises several matters.
-
-An appraisal is a committee's report. It often has a section for each draft and report of its field,
-and is filed under each of their items. A quotation's `lead` is the headings above it.
-"""
+"""Tells which points of an appraisal concern an item, where it appraises several matters."""
 
 import re
 from collections.abc import Collection, Sequence
@@ -58,7 +54,6 @@ def concerns_of(quotations: Sequence[Quotation], titles: Collection[str]) -> lis
 
 
 def _headings(quotation: Quotation) -> set[str]:
-    """Return the headings above a quotation, and an opening such as "Về dự thảo …"."""
     opening = _OPENING.match(quotation.text)
     return {*quotation.lead, *([opening[0]] if opening else [])}
 

@@ -1,9 +1,4 @@
-"""A clerk's edits to the brief of an agenda item, and their deletion when it becomes secret.
-
-A brief is a one-page digest, and a line is one quotation or record in it. A point is a line in
-which a committee asks something of the drafter. A clerk may also link voters' petitions and
-officials' promises. A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""A clerk's edits to the brief of an agenda item, and their deletion when it becomes secret."""
 
 from collections.abc import Collection
 
@@ -81,7 +76,6 @@ def unlink(tx: Change, session: int, item: str, link: int) -> None:
 
 
 def _link(tx: Change, **values: object) -> None:
-    """Insert a link with these values, unless it exists."""
     if not tx.connection.scalar(select(links.c.id).filter_by(**values)):
         tx.insert(links, **values)
 
@@ -109,7 +103,6 @@ def _forget(tx: Change, which: ColumnElement[bool]) -> None:
 
 
 def follow_rejoined(tx: Change, part: int, original: Petition) -> None:
-    """Link the items that were linked to a rejoined part to its original."""
     for link in tx.connection.execute(select(links).filter_by(petition=part)).all():
         same = select(links.c.id).filter_by(
             session=link.session, item=link.item, petition=original.id

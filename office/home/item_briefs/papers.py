@@ -1,10 +1,4 @@
-"""Makes the parts of a brief that quote an item's papers.
-
-A brief is a one-page digest of an agenda item. Each part has lines, mostly quotations. An extract
-is the stored choice of quotations from one version. An appraisal is a committee's report on a draft
-(kind VERIFICATION), and a point in it asks something of the drafter. A rendition is the PDF and the
-page pictures made from one uploaded file.
-"""
+"""Makes the parts of a brief that quote an item's papers."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -53,7 +47,6 @@ class ItemPapers:
         self.unprepared: set[int] = set()
 
     def parts(self) -> Iterator[Part]:
-        """Yield the parts of the brief for the newest version of each paper."""
         for version in self._newest:
             if version.kind is Kind.DRAFT_RESOLUTION:
                 yield self._warnings(version)
@@ -82,7 +75,6 @@ class ItemPapers:
         return self._with_answers(part, version)
 
     def _selection(self, version: BriefVersion, extract: Extract) -> Part:
-        """Return the part that quotes a paper's selected clauses."""
         name = PARTS[version.kind]
         lines = [self._line(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
@@ -90,9 +82,6 @@ class ItemPapers:
         return replace(self._part(name, version, lines), notes=notes, total=extract.total)
 
     def _withdrawal_notes(self, version: BriefVersion) -> list[str]:
-        """Return a note on each later version that was withdrawn, which is why this one
-        is shown.
-        """
         later = (versions.c.document == version.document) & (versions.c.number > version.number)
         query = select_versions(later & withdrawn_from(reader_of(self._request)))
         return [
@@ -101,7 +90,6 @@ class ItemPapers:
         ]
 
     def _warnings(self, version: BriefVersion) -> Part:
-        """Return the part that lists the library's warnings on a draft."""
         lines = [
             Line(
                 key=fingerprint_of((version.document, entry.title)),
@@ -158,7 +146,6 @@ class ItemPapers:
         return replace(part, title=self._t("item_briefs.changes_since_committee"))
 
     def _rendition_read_by_committee(self, version: BriefVersion) -> int | None:
-        """Return the text that the latest appraisal read, or None without an appraisal."""
         reports = [other for other in self._newest if other.kind is Kind.VERIFICATION]
         is_only_text = sum(other.kind is version.kind for other in self._newest) == 1
         if not (reports and is_only_text):  # of several drafts, nothing says which it appraised
@@ -191,7 +178,6 @@ class ItemPapers:
         return extract or Extract()
 
     def _part(self, name: PartName, version: BriefVersion, lines: list[Line]) -> Part:
-        """Return a part with its title and the name of the paper that it rests on."""
         source = self._t(f"documents.kind_{version.kind}")
         if version.kind is Kind.DRAFT_RESOLUTION:
             source = self._t("compare.draft", number=version.number)
@@ -205,7 +191,6 @@ class ItemPapers:
         )
 
     def _statement(self, key: str, version: BriefVersion) -> Line:
-        """Return a line with a text of the catalogue instead of a quotation."""
         return Line(
             key=fingerprint_of((version.id, key)),
             pieces=[(self._t(key), "")],
@@ -215,7 +200,6 @@ class ItemPapers:
         )
 
     def _line(self, quotation: Quotation, version: BriefVersion) -> Line:
-        """Return a quotation as a line, with its labels and its place in the paper."""
         key = "item_briefs.attached_article" if quotation.attached else "item_briefs.article"
         clause = self._t("item_briefs.clause", number=quotation.clause) if quotation.clause else ""
         labels = (

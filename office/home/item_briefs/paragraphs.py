@@ -1,8 +1,4 @@
-"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it.
-
-A lead-in is the sentence that introduces a list. A piece is what one page prints as a paragraph; a
-break may have cut a real paragraph into several.
-"""
+"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it."""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -68,7 +64,6 @@ class Paragraph(Struct, eq=False):
 
     @property
     def words(self) -> str:
-        """The text without its number."""
         number = NUMBERS[self.level].match(self.text) if self.level < UNNUMBERED else None
         return self.text[number.end() :] if number and not self.amending else self.text
 
@@ -78,7 +73,6 @@ class Paragraph(Struct, eq=False):
 
     @property
     def is_item(self) -> bool:
-        """Whether it is a point or a bullet that says something itself, and so is no heading."""
         return POINT <= self.level < UNNUMBERED and self.text.endswith((".", ";"))
 
     @property
@@ -120,14 +114,12 @@ def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
 
 
 def _is_beside(words: Words, other: Words) -> bool:
-    """Return whether two paragraphs stand side by side, as the cells of a table do."""
     return other is not words and max(words[0].top, other[0].top) < min(
         words[-1].middle, other[-1].middle
     )
 
 
 def _continues(before: Paragraph, piece: Paragraph) -> bool:
-    """Return whether a piece continues the paragraph before it, which a line or a page has cut."""
     if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
         return False
     is_closed = before.text.endswith(_ENDS_SENTENCE)
@@ -149,7 +141,6 @@ def _continues(before: Paragraph, piece: Paragraph) -> bool:
 
 
 def _stands_alone(piece: Paragraph) -> bool:
-    """Return whether a piece is a title or a closing formula, which continues no paragraph."""
     is_title = piece.text.isupper() and piece.text[0].isalpha() and " " in piece.text
     return is_title or piece.text.startswith("Trên đây là") or bool(ENACTED.match(piece.text))
 
@@ -168,7 +159,6 @@ def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:
 
 
 def _set_parents(paragraphs: Sequence[Paragraph]) -> None:
-    """Give each paragraph the heading or lead-in that it stands under."""
     above: list[tuple[float, Paragraph]] = []
     for paragraph, following in pairwise([*paragraphs, None]):
         assert paragraph is not None

@@ -1,8 +1,4 @@
-"""Cuts whole clauses out of a paper, with everything that limits them.
-
-A clause here is a paragraph with its list and with any conditions or exceptions that follow it. A
-lead-in introduces a list. A quotation's `lead` is the headings and lead-ins above it.
-"""
+"""Cuts whole clauses out of a paper, with everything that limits them."""
 
 import re
 from collections.abc import Sequence
@@ -54,8 +50,6 @@ class Quotation(Struct, frozen=True, kw_only=True):
 
 
 class Extract(Struct, frozen=True):
-    """What was chosen from a paper, and among how many clauses or changes."""
-
     quotations: list[Quotation] = []
     total: int = 0
 
@@ -80,7 +74,6 @@ def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]
 
 
 def _follows_item(paragraph: Paragraph) -> bool:
-    """Return whether a paragraph is plain text that stands under an item of a list."""
     is_plain = paragraph.level == UNNUMBERED and not paragraph.in_table
     after_item = paragraph.parent is not None and paragraph.parent.is_item
     return is_plain and after_item and not ENACTED.match(paragraph.text)
@@ -129,7 +122,6 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
 
 
 def article_of(paragraph: Paragraph) -> str:
-    """Return the number of the paper's own article in which a paragraph stands, or ""."""
     for above in (*paragraph.ancestors, paragraph):
         if not above.amending and (number := NUMBERS[ARTICLE].match(above.text)):
             return number[1]
@@ -137,14 +129,12 @@ def article_of(paragraph: Paragraph) -> str:
 
 
 def _clause_number(paragraph: Paragraph) -> str:
-    """Return the number of the paper's own clause in which a paragraph stands, or ""."""
     unquoted = (other for other in (*paragraph.ancestors, paragraph) if not other.amending)
     numbers = (re.match(r"\w+", other.text) for other in unquoted if other.level == CLAUSE)
     return next((number[0] for number in numbers if number), "")
 
 
 def _governs(above: Paragraph) -> bool:
-    """Return whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
     is_sentence = above.text.endswith(".") and len(above.text) > LONGEST_HEADING
     is_preamble = (
         above.parent is None and above.level == UNNUMBERED and _PREAMBLE.search(above.text)

@@ -1,8 +1,4 @@
-"""Makes the parts of a brief that hold the promises and petitions linked to its item.
-
-A brief is a one-page digest of an agenda item. Petitions come from voters, and promises from the
-bodies that answer to the council. The ledger is the record that follows up those promises.
-"""
+"""Makes the parts of a brief that hold the promises and petitions linked to its item."""
 
 from collections.abc import Collection, Iterator
 from functools import partial
@@ -33,7 +29,6 @@ Place = tuple[int, str]  # a session and an item
 def record_parts(
     request: PageRequest, connection: Connection, places: Collection[Place], language: str
 ) -> Iterator[Part]:
-    """Yield the linked promises and petitions, those of the reader's own communes first."""
     promise_ids, petition_ids = _linked(connection, places)
     if not (promise_ids or petition_ids):
         return
@@ -83,7 +78,6 @@ def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str]
 def _promises(
     request: PageRequest, connection: Connection, ids: set[str], communes: Places, language: str
 ) -> Iterator[Line]:
-    """Yield a line for each of these promises that the reader may know of."""
     if not (ids and module_on("supervision")):
         return
     t = partial(text, language)
@@ -106,7 +100,6 @@ def _promises(
 def _petitions(
     request: PageRequest, connection: Connection, ids: set[int], local_ids: set[int], language: str
 ) -> Iterator[Line]:
-    """Yield a line for each of these petitions."""
     if not (ids and module_on("petitions")):
         return
     has_sheet = may_see(request.site, request.user, VOTERS)

@@ -1,8 +1,4 @@
-"""Finds an appraisal's conclusion and recommendations, and a report's section on shortcomings.
-
-An appraisal is a committee's report on a draft. The result is an extract: the chosen quotations,
-and the number of all clauses found. A lead-in is the sentence that introduces a list.
-"""
+"""Finds an appraisal's conclusion and recommendations, and a report's section on shortcomings."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -90,7 +86,6 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
 
 
 def _is_heading(paragraph: Paragraph) -> bool:
-    """Return whether a paragraph is a short title that is numbered or in capitals."""
     is_short = len(paragraph.text) <= LONGEST_HEADING and not paragraph.in_table
     is_sentence = paragraph.text.endswith((".", ";")) and len(paragraph.words.split()) > 7
     return (

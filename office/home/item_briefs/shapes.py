@@ -1,8 +1,4 @@
-"""The types of a brief, as readers get it. `hub/client/documents/brief.ts` matches them.
-
-A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
-records.
-"""
+"""The types of a brief, as readers get it. `hub/client/documents/brief.ts` matches them."""
 
 from enum import StrEnum, auto
 

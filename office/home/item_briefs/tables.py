@@ -1,8 +1,4 @@
-"""The tables behind briefs, the one-page digests of agenda items.
-
-An extract is the quotations that a job has chosen from a paper. A line is one entry of a brief. A
-point is what a committee's appraisal of a draft asks of the drafter.
-"""
+"""The tables behind briefs, the one-page digests of agenda items."""
 
 from sqlalchemy import JSON, Column, ForeignKey, Integer, Table, Text, UniqueConstraint
 

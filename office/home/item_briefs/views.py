@@ -1,8 +1,4 @@
-"""Shows an agenda item's brief on tablets, in a delegate's "My work" pages and to the clerk.
-
-A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
-records. A line is one entry in it. The booklet is a PDF of all of a meeting's briefs.
-"""
+"""Shows an agenda item's brief on tablets, in a delegate's "My work" pages and to the clerk."""
 
 from functools import partial
 from typing import NamedTuple
@@ -49,7 +45,6 @@ class AgendaLine(NamedTuple):
 
 @json_errors
 def for_tablet(request: PageRequest) -> Response:
-    """Respond with the brief of `?item=` as JSON."""
     wanted = request.query.get("language", "")
     language = wanted if wanted in LANGUAGES else request.user.language
     return compressed_json(request, load_brief(request, request.query.get("item", ""), language))
@@ -72,7 +67,6 @@ def for_delegate(request: PageRequest) -> Response:
 
 
 def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show a clerk the brief of `?item=`, with the buttons that hide a line."""
     context = get_session(request)
     if "item" not in request.query:
         return request.redirect(list_path(context.number))
@@ -112,7 +106,6 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Apply a clerk's change to a brief, and return to its preview."""
     context = get_session(request)
     item = _agenda_line(request, context, request.query.get("item", "")).id
     brief = load_brief(request, item, request.user.language, preview=True)
@@ -128,7 +121,6 @@ def edit(request: PageRequest) -> Response:
 
 
 def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Brief) -> None:
-    """Hide, show or answer a line, or link or unlink a record, as the form says."""
     form, place = request.form, (context.number, brief.item)
     act = form.get("act", "")
     if act in ("hide", "show", "answer"):
@@ -162,7 +154,6 @@ def _agenda_line(request: PageRequest, context: SessionContext, item: str) -> Ag
 
 
 def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
-    """Return the items that have a paper for this reader, or a link."""
     reader, meeting = reader_of(request), known_meeting(request, context.number, context.meeting)
     closed = reader.closed_in(context.number)
     papers = shelf_of(request.db, reader, context.number)["documents"]
@@ -198,5 +189,4 @@ def booklet(request: PageRequest, *, for_all: bool = False) -> Response:
 
 
 def handout(request: PageRequest) -> Response:
-    """Send the booklet that the office prints for everybody."""
     return booklet(request, for_all=True)

@@ -17,14 +17,12 @@ from office.kit.rendering import render
 
 
 def index(request: PageRequest) -> Response:
-    """List the user's notices."""
     rows = list_notices(request.db, request.session.person)
     summaries = [notices.summarize(request, row) for row in rows]
     return render(request, "my_work/notices.html", notices=summaries, home=OWN_PATH)
 
 
 def read_all(request: PageRequest) -> Response:
-    """Mark all the user's notices as read."""
     notices.read_all(request)
     return request.redirect(OWN_PATH)
 

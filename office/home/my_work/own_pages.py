@@ -1,8 +1,4 @@
-"""Finds the page under My work that stands in for a staff page, for a user with only a PIN.
-
-My work is the delegates' own area, under `/my`. A matter is the task, meeting or bill that a staff
-page shows.
-"""
+"""Finds the page under My work that stands in for a staff page, for a user with only a PIN."""
 
 import logging
 import re

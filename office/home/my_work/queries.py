@@ -81,7 +81,6 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
 
 
 def files_to_appraise(request: PageRequest) -> list[VersionDetails]:
-    """Return the unissued documents that the user's committee reviews, in their newest versions."""
     timing = request.site.sessions.schedule().timing
     ahead = [number for number in timing if timing[number] is not Timing.CLOSED]
     query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))
@@ -135,12 +134,10 @@ def unread_documents(request: PageRequest) -> list[UnreadDocument]:
 
 
 def _newest_versions(connection: Connection, query: Select[Any]) -> list[VersionDetails]:
-    """Run a query of `select_versions`, and return the newest version of each document."""
     ordered = fetch_all(connection, VersionDetails, query.order_by(versions.c.id))
     return list({version.document: version for version in ordered}.values())
 
 
 def _is_revised(version: VersionDetails) -> bool:
-    """Return whether an issued version follows an earlier issued one."""
     assert version.first_issued is not None  # at the latest this one
     return version.number > version.first_issued

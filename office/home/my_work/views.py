@@ -21,7 +21,6 @@ from office.sessions.meetings.permissions import organized_bodies
 
 
 def index(request: PageRequest) -> Response:
-    """Show a delegate's home page."""
     # A module may be off, and somebody may be a delegate in one session only.
     may_open = partial(may_see, request.site, request.user)
     questions, unavailable = own_questions(request)
@@ -59,7 +58,6 @@ def index(request: PageRequest) -> Response:
 
 
 def waiting(request: PageRequest) -> Response:
-    """Return the user's to-dos as JSON, for the tablet."""
     todos = queries.todos(request)
     return json_response(
         [{"title": todo.title, "path": todo.path, "act": todo.act} for todo in todos]

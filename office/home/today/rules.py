@@ -15,8 +15,6 @@ SOON = 180  # minutes within which the time that is left is said
 
 
 class When(NamedTuple):
-    """When a to-do is due, as the two lines of text that stand before it."""
-
     main: str
     note: str = ""
     late: bool = False
@@ -68,7 +66,6 @@ def plan_day(todos: Iterable[Todo], today: date, area_of: Callable[[str], Area])
 
 
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
-    """Group the to-dos by their deadlines, the earliest first."""
     result: dict[str, list[Todo]] = {heading: [] for heading in HEADINGS}
     for todo in sorted(todos, key=lambda todo: _urgency(todo, today)):
         result[_heading(todo, today)].append(todo)
@@ -92,7 +89,6 @@ def join_backlog(todos: Sequence[Todo], language: str) -> list[Todo]:
 
 
 def _heading(todo: Todo, today: date) -> str:
-    """Return the one of `HEADINGS` under which a to-do belongs."""
     if todo.running:
         return "running"
     if todo.waiting:
@@ -120,7 +116,6 @@ def _cannot_wait(todo: Todo, today: date) -> bool:
 
 
 def when(language: str, now: datetime, todo: Todo) -> When:
-    """Return the words for when a to-do is due, as seen from `now`."""
     if _cannot_wait(todo, now.date()):
         return When(text(language, "today.now"))
     if todo.due is None:
@@ -141,7 +136,6 @@ def when(language: str, now: datetime, todo: Todo) -> When:
 
 
 def _left(language: str, minutes: int) -> str:
-    """Return the words for the minutes or hours that are left, or for being late."""
     if minutes < 0:
         return text(language, "today.late_hour")
     if minutes < 60:

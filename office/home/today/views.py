@@ -1,8 +1,4 @@
-"""Gathers the visitor's to-dos and panels from every slice (one package of the office).
-
-An office may serve both the council and the National Assembly delegation. A workspace is the work
-of one of the two.
-"""
+"""Gathers the visitor's to-dos and panels from every slice (one package of the office)."""
 
 import logging
 from collections.abc import Callable, Iterable
@@ -45,7 +41,6 @@ class TodayItems(Struct):
 
 
 def index(request: PageRequest) -> Response:
-    """Show the day's appointments, the most urgent to-dos, and a counted line for each area."""
     now, today_items = localtime(request.now), _gather(request)
     return render(
         request,
@@ -74,7 +69,6 @@ def count(request: PageRequest) -> int:
 
 
 def _gather(request: PageRequest) -> TodayItems:
-    """Collect the panels, and the to-dos whose pages the user may open, from every slice."""
     today_items = TodayItems()
     shared = [entry.today for entry in shared_slices()] if serves_delegation(request) else []
     for today in (entry.today for entry in active_slices() if entry.today):

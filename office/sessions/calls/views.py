@@ -28,7 +28,6 @@ LENGTH = timedelta(hours=1)
 
 
 def form(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form that starts a meeting, and today's calls."""
     return render(
         request,
         "calls/start.html",
@@ -52,7 +51,6 @@ def start(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each call that is under way."""
     act = text(request.user.language, "words.call")
     for number, outline in _calls_today(request).items():
         if outline.begun:
@@ -89,7 +87,6 @@ def _draft(request: PageRequest) -> MeetingDraft:
 
 
 def _calls_today(request: PageRequest) -> dict[int, Outline]:
-    """Return the online meetings known to the user that are running or planned for today."""
     meetings = known_meetings(request)
     timing = request.site.sessions.schedule().timing
     today = (Timing.UPCOMING, str(request.today))

@@ -1,10 +1,7 @@
 """Decides who may read which version. Lists, pages, search and exports all use these conditions.
 
-`SHELF` joins each version to its document and to its rendition, the pages made from its file. To
-issue a version is to release it to its readers. A body is a committee or another part of the
-council that holds its own meetings. To appraise a draft is to examine it in a committee before the
-council's session. A version is withheld if its agenda item is a state secret, or if it is closed
-business (`closed.py`).
+A version is withheld if its agenda item is a state secret, or if it is closed business
+(`closed.py`).
 """
 
 from collections.abc import Callable, Iterator
@@ -111,8 +108,6 @@ IN_FILE = and_(
 
 
 class Reader(Struct, frozen=True, kw_only=True):
-    """A person who reads documents, with their roles and what is withheld from them."""
-
     person: str
     roles: frozenset[Role]
     session: int | None = None  # the one being looked at
@@ -131,7 +126,6 @@ class Reader(Struct, frozen=True, kw_only=True):
         return hash((self.person, self.session))
 
     def sessions_as(self, roles: frozenset[Role]) -> list[int]:
-        """Return the sessions in which the reader has one of these roles."""
         held = self.by_session or {self.session or 0: self.roles}
         return [number for number, held_roles in held.items() if held_roles & roles]
 
@@ -196,7 +190,6 @@ def _rejected_renditions() -> list[Subquery]:
 
 @cached_sql
 def of_rejected_file() -> ColumnElement[bool]:
-    """Return the condition that a version is unissued, and its file has been rejected."""
     listed = (versions.c.rendition.in_(select(rows.c.id)) for rows in _rejected_renditions())
     return versions.c.state.not_in((State.ISSUED, State.WITHDRAWN)) & or_(false(), *listed)
 

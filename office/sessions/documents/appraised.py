@@ -2,9 +2,8 @@
 
 Nothing is copied, so a new version or a withdrawal shows at once. `access` says who may read them.
 
-To appraise a draft is to examine it in a committee before the council's session. A dossier is the
-documents of one agenda item. In the queries that slices register, `plenary` is the council's
-session and `draft` is its agenda item.
+In the queries that slices register, `plenary` is the council's session and `draft` is its agenda
+item.
 """
 
 from collections.abc import Iterable
@@ -22,7 +21,6 @@ AppraisedItems = dict[tuple[int, str], str]
 
 
 def appraised_items(connection: Connection, session: int) -> AppraisedItems:
-    """Map the council's session and item to the item of this meeting that appraises it."""
     return {
         (row.plenary, row.draft): row.item
         for linked in implementations_of(APPRAISED_ITEMS)

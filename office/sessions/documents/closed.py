@@ -31,7 +31,6 @@ _loaded: dict[int, tuple[Meeting, dict[Periods, ClosedBusiness]]] = {}
 def closed_in_loaded(
     meetings: Mapping[int, Meeting], missed: Mapping[int, Periods]
 ) -> dict[int, ClosedBusiness]:
-    """Return the business that is closed to somebody who `missed` periods of loaded sessions."""
     global _loaded
     cached = _loaded
     current = {
@@ -49,14 +48,12 @@ def closed_in_loaded(
 
 
 def closed_to_public(site: Site) -> dict[int, ClosedBusiness]:
-    """Return the closed business of each loaded session that has sat in private."""
     meetings = site.sessions.meetings()
     missed = {number: every_period(each) for number, each in meetings.items() if each.privacy.veils}
     return closed_in_loaded(meetings, missed)
 
 
 def closed_marker(site: Site) -> tuple[object, ...]:
-    """Return a value that changes whenever papers of a loaded session close or open."""
     return tuple(sorted(closed_to_public(site).items()))
 
 

@@ -42,8 +42,6 @@ _COLUMNS = (
 
 
 class _Rows(NamedTuple):
-    """A session's rows in the tables of `_COLUMNS`."""
-
     items: set[tuple[Any, ...]]
     audiences: set[tuple[Any, ...]]
 
@@ -75,7 +73,6 @@ def queue_catch_up(office: Engine, journals: Engine, loaded: Container[int]) -> 
 
 
 def _ever_private(connection: Connection) -> set[int]:
-    """Return the sessions that have had a closed sitting."""
     event = journal.event.c
     kinds = PrivacyDecided, SittingOpened
     query = select(event.meeting, event.body).where(event.name.in_([k.__name__ for k in kinds]))
@@ -84,7 +81,6 @@ def _ever_private(connection: Connection) -> set[int]:
 
 
 def _catch_up(job: Job[SessionArgs]) -> None:
-    """Replay a session and store its closed business."""
     session = job.args.session
     try:
         with read_live(job.settings) as journals:
@@ -123,7 +119,6 @@ def _rows_of(meeting: Meeting) -> _Rows:
 def _spans(
     meeting: Meeting, closed: ClosedBusiness, *, is_outside: bool
 ) -> Iterator[tuple[str, int, int | None]]:
-    """Yield each item with a time in which its closed papers were issued."""
     always = closed.items.keys() | (heard_now(meeting) if is_outside else frozenset())
     yield from ((item, 0, None) for item in always)
     spans = {

@@ -14,8 +14,6 @@ NAMED_PAGES = 10
 
 
 class Word(NamedTuple):
-    """A word and its box, from the page's top left corner."""
-
     text: str
     x: int
     y: int
@@ -24,8 +22,6 @@ class Word(NamedTuple):
 
 
 class Area(NamedTuple):
-    """A rectangle on a page, from its top left corner."""
-
     x: int
     y: int
     width: int
@@ -97,5 +93,4 @@ class Remark(Struct, frozen=True):
 
 
 def page_list(numbers: Collection[int]) -> str:
-    """Return the first few page numbers, for a remark."""
     return ", ".join(map(str, sorted(numbers)[:NAMED_PAGES])) + "…" * (len(numbers) > NAMED_PAGES)

@@ -1,8 +1,4 @@
-"""Adds the papers that the office writes itself to a session's documents.
-
-A rendition is the PDF and the page pictures made from one uploaded file. To issue a version is to
-release it to its readers. A digest is the hash under which a file is stored.
-"""
+"""Adds the papers that the office writes itself to a session's documents."""
 
 import io
 from collections.abc import Iterator
@@ -29,8 +25,6 @@ from office.text.official.files import MAKERS
 
 
 class IssuedPaper(Protocol):
-    """A row of the outgoing register that has its number and its signed file."""
-
     @property
     def title(self) -> str: ...
     @property

@@ -1,9 +1,4 @@
-"""Adds documents and versions, changes a version's state, and marks secret items.
-
-A rendition is the PDF and the page pictures made from one uploaded file. To issue a version is to
-release it to its readers. A paper item is an agenda item whose documents are state secrets, and so
-exist on paper only.
-"""
+"""Adds documents and versions, changes a version's state, and marks secret items."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -31,8 +26,6 @@ from office.sessions.documents.tables import (
 
 
 class Facts(Struct, frozen=True, kw_only=True):
-    """What a document is, and where in a session it belongs."""
-
     session: int
     title: str
     item: str = ""
@@ -80,7 +73,6 @@ def move(tx: Change, version: int, state: State, reason: str = "") -> None:
 
 
 def _values_for_state(state: State, now: int, reason: str) -> dict[str, object]:
-    """Return the further columns to set when a version enters a state."""
     if state is State.ISSUED:
         return {"issued_at": now}
     return {"withdrawn_because": reason} if state is State.WITHDRAWN else {}
@@ -97,7 +89,6 @@ def issue(tx: Change, version: int) -> None:
 
 
 def address(tx: Change, document: int, people: Iterable[str] | None) -> None:
-    """Set a document's recipients to these people, or to everybody if `people` is None."""
     wanted = set(people or ())
     listed = select(recipients.c.person, recipients.c.id).filter_by(document=document)
     known = dict(tx.connection.execute(listed).all())
@@ -123,6 +114,5 @@ def mark_paper_item(tx: Change, session: int, meeting: Meeting, item: str) -> in
 
 
 def refuse_paper_item(tx: Change, session: int, item: str) -> None:
-    """Refuse to file anything under an item whose papers are state secrets."""
     if tx.connection.scalar(select(paper_items.c.id).filter_by(session=session, item=item)):
         raise UserError("documents.paper_only")

@@ -11,7 +11,6 @@ from office.sessions.documents.tables import RenditionPage, VersionWithOutline
 
 
 def picture_of(request: PageRequest, digest: str) -> Response:
-    """Respond with the stored picture of a page."""
     return Response(read_content(request, digest), media_type="image/webp")
 
 

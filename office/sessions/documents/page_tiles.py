@@ -1,7 +1,6 @@
 """Stores and finds the tiles in which a large page is shown when it is enlarged.
 
-A rendition is the PDF and the page pictures made from one uploaded file. A tile is one part of a
-sharper picture of a page, and is stored under its digest.
+A tile is one part of a sharper picture of a page, and is stored under its digest.
 """
 
 from itertools import groupby
@@ -31,14 +30,12 @@ def delete_tiles(connection: Connection, rendition: int, page: int | None = None
 
 
 def tile_grids(connection: Connection, rendition: int) -> dict[int, dict[str, int]]:
-    """Return the numbers of columns and rows of each page that has tiles."""
     sizes = select(tiles.c.page, func.max(tiles.c.x), func.max(tiles.c.y))
     rows = connection.execute(sizes.where(tiles.c.rendition == rendition).group_by(tiles.c.page))
     return {page: {"columns": columns, "rows": rows} for page, columns, rows in rows}
 
 
 def tile_rows(connection: Connection, rendition: int, page: int) -> list[list[str]]:
-    """Return the digests of a page's tiles, row by row."""
     query = select(tiles).filter_by(rendition=rendition, page=page).order_by(tiles.c.y, tiles.c.x)
     rows = groupby(connection.execute(query), lambda tile: tile.y)
     return [[tile.picture for tile in row] for _, row in rows]

@@ -1,7 +1,4 @@
-"""Loads documents, renditions and pages. The caller checks rights with `access`.
-
-A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Loads documents, renditions and pages. The caller checks rights with `access`."""
 
 from sqlalchemy import Connection, select
 
@@ -25,12 +22,10 @@ def find_rendition(connection: Connection, id: int) -> Rendition | None:
 
 
 def find_page(connection: Connection, rendition: int, number: int) -> RenditionPage | None:
-    """Return a page of a rendition, or None if it has not been made."""
     query = select(pages).filter_by(rendition=rendition, number=number)
     return fetch_first(connection, RenditionPage, query)
 
 
 def get_page(connection: Connection, rendition: int, number: int) -> RenditionPage:
-    """Return a page that must exist."""
     query = select(pages).filter_by(rendition=rendition, number=number)
     return fetch_one(connection, RenditionPage, query)

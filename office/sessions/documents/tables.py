@@ -1,11 +1,9 @@
 """The tables of documents. A document has versions, and each version shows one rendition.
 
-A rendition is the set of pages made from one file. People's decisions are logged. Content is not,
-so that a state secret can simply be deleted. A session is stored as its number, and an item or a
-person as its id in the live record.
+People's decisions are logged. Content is not, so that a state secret can simply be deleted. A
+session is stored as its number, and an item or a person as its id in the live record.
 
-A digest is the hash under which a file is stored. A version's `issued_at` is when it was released
-to its readers.
+A version's `issued_at` is when it was released to its readers.
 """
 
 from datetime import date
@@ -45,8 +43,6 @@ renditions = Table(
 
 
 class Rendition(Record, frozen=True):
-    """The pages that were made of one uploaded file."""
-
     stored_in = renditions
 
     id: int
@@ -78,8 +74,6 @@ pages = Table(
 
 
 class RenditionPage(Record, frozen=True):
-    """One page of a rendition, with its pictures and its words."""
-
     stored_in = pages
 
     id: int
@@ -123,8 +117,6 @@ documents = Table(
 
 
 class Document(Record, frozen=True):
-    """A document of a session, which has one or more versions."""
-
     stored_in = documents
 
     id: int
@@ -158,8 +150,6 @@ versions = Table(
 
 
 class DocumentVersion(Record, frozen=True):
-    """One version of a document."""
-
     stored_in = versions
 
     id: int
@@ -196,8 +186,6 @@ class VersionDetails(DocumentVersion, frozen=True):
 
 
 class VersionWithOutline(VersionDetails, frozen=True):
-    """A version's details with its table of contents, which can be long."""
-
     outline: list[dict[str, Any]]  # each a `Heading`
 
 

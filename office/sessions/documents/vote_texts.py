@@ -1,8 +1,4 @@
-"""Finds the issued drafts and annexes that a vote is on.
-
-To issue a version is to release it to its readers. An item's dossier is the documents filed under
-that agenda item.
-"""
+"""Finds the issued drafts and annexes that a vote is on."""
 
 from collections.abc import Sequence
 
@@ -117,12 +113,10 @@ def _versions_voted_on(
 
 
 def _draft_subject(title: str) -> str:
-    """Return a title in plain letters, without a leading "dự thảo" (draft)."""
     return plain(title).removeprefix("du thao ")
 
 
 def _is_unopened(connection: Connection, meeting: Meeting, version: _IssuedVersion) -> bool:
-    """Return whether no delegate in office has opened a version."""
     if version.item in heard_now(meeting):  # it is read on paper
         return False
     opened = connection.scalars(select(openings.c.person).filter_by(version=version.id)).all()
@@ -151,7 +145,6 @@ def _with_status(
 
 
 def _readers(connection: Connection, meeting: Meeting, document: int) -> tuple[str, ...]:
-    """Return the people who may read a restricted document: its recipients and the organizers."""
     named = set(connection.scalars(select(recipients.c.person).filter_by(document=document)))
     people = meeting.people.values()
     return tuple(

@@ -9,7 +9,6 @@ from office.kit.tabular.limits import FILE_LIMIT
 
 
 def is_docx(connection: Connection, digest: str) -> bool:
-    """Return whether a stored file is a DOCX that is small enough to read."""
     query = select(files.c.digest).filter_by(digest=digest, type="docx")
     return bool(connection.scalar(query.where(files.c.size <= FILE_LIMIT)))
 

@@ -41,7 +41,6 @@ GUESTS = Register(
 
 
 def move_guests(tx: Change, old_unit: Unit, new_unit: Unit) -> dict[str, int]:
-    """Move a unit's guests to the unit that it is merged into."""
     count = reassign_rows(tx, guests, {"unit": new_unit.id}, guests.c.unit == old_unit.id)
     return {"units.moved_guests": count}
 

@@ -1,7 +1,7 @@
 """Creates a body's meeting, and changes it until it opens. Callers check the organizer's rights.
 
-A body is a committee or the like, and a meeting's `Host` names the bodies that hold it. A draft is
-what the organizer chooses; the plan is the whole meeting made from it, with members and rules.
+A draft is what the organizer chooses; the plan is the whole meeting made from it, with members and
+rules.
 """
 
 import secrets
@@ -89,7 +89,6 @@ def host_of(meeting: Meeting) -> Host:
 
 
 def draft_of(meeting: Meeting) -> MeetingDraft:
-    """Return the draft that would make this meeting again."""
     host = host_of(meeting)
     sitting = meeting.sittings[SITTING]
     return MeetingDraft(
@@ -180,7 +179,6 @@ def plan_meeting(site: Site, organizer: str, draft: MeetingDraft) -> Plan:
 
 
 def list_clerks(site: Site) -> list[str]:
-    """Return the Office's clerks: by their account, or by the list of the council's session."""
     schedule = site.sessions.schedule()
     return [
         entry.person
@@ -215,7 +213,6 @@ def _questioners(site: Site, host: Host, day: date) -> tuple[str, ...]:
 
 
 def _directory(site: Site, host: Host, day: date) -> dict[str, Person]:
-    """Return everybody who could be listed, without roles."""
     with site.office.connect() as connection:
         delegates = delegates_on(connection, day)
         titles = member_titles(connection, host.bodies, day)

@@ -28,18 +28,15 @@ def may_organize(request: PageRequest, body: Body) -> bool:
 
 
 def organized_bodies(request: PageRequest) -> dict[str, Body]:
-    """Return the bodies for which the user may call a meeting today, by key."""
     bodies = list_bodies(request.db, request.today)
     return {key: body for key, body in bodies.items() if may_organize(request, body)}
 
 
 def may_manage(request: PageRequest, number: int) -> bool:
-    """Say whether the user may change a meeting and draft its papers."""
     return bool(request.user.roles_in(number) & MANAGERS)
 
 
 def known_meetings(request: PageRequest) -> dict[int, Outline]:
-    """Return the bodies' meetings that the user may know of, the next one first."""
     schedule = request.site.sessions.schedule()
     return {
         number: schedule.outlines[number]

@@ -1,7 +1,6 @@
 """The office's pages that whoever leads a body's meeting opens with a PIN, on any device.
 
-The guard is the role check that runs before every page. A row is the one upload, document or paper
-that a path names.
+A row is the one upload, document or paper that a path names.
 """
 
 from office.kit.meeting_pages import EVERY_MEETING

@@ -1,7 +1,6 @@
 """The bodies that can meet on a day, with their members and rules.
 
-A unit is an entry in the office's directory of organisations, and a post is a person's position in
-one. A body is a unit whose members meet, or a team that another package supplies.
+A body is a unit whose members meet, or a team that another package supplies.
 """
 
 from collections import defaultdict
@@ -43,7 +42,6 @@ class _PostInUnit(HeldPost, frozen=True):
 
 
 def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
-    """Return the bodies of a day by key, the Standing Committee first."""
     posts = defaultdict(list)
     for held in sorted(fetch_all(connection, HeldPost, _posts_on(day)), key=seniority):
         posts[held.unit].append(held)
@@ -101,7 +99,6 @@ def _rules(body: Body, saved: StoredBodyRules | None, outside: dict[str, str]) -
 
 
 def representatives(connection: Connection, names: Sequence[str], day: date) -> dict[str, Guest]:
-    """Return the most senior post holder or the proposed head of each named unit, by its name."""
     wanted = {normalize_text(name): name for name in names}
     query = select(post, unit.c.name).join_from(post, unit).where(post_is_staffed(day))
     guests: dict[str, Guest] = {}
@@ -122,7 +119,6 @@ def other_delegates(connection: Connection, host: Host, day: date) -> tuple[str,
 
 
 def member_titles(connection: Connection, bodies: Sequence[Body], day: date) -> dict[str, str]:
-    """Return each member's post in the first of these bodies to which they belong."""
     return {
         member.person: member.titles[0] + (f", {body.name}" if len(bodies) > 1 else "")
         for body in reversed(bodies)

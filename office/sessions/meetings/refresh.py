@@ -92,7 +92,6 @@ class MemberRefresher:
             self._waiting.remove(number)
 
     def _follow_rules(self, schedule: Schedule) -> None:
-        """Apply changed rules to the next few meetings that wait for them."""
         waiting = [number for number in waiting_meetings(self._site) if number not in self._refused]
         for number in waiting[:MAX_PER_ROUND]:
             try:
@@ -108,7 +107,6 @@ class MemberRefresher:
                     )
 
     def _update(self, number: int, schedule: Schedule) -> None:
-        """Reload the members of a body's meeting, or the delegates of a council's session."""
         if number in schedule.private:
             _reload_members(self._site, number)
         else:
@@ -116,19 +114,16 @@ class MemberRefresher:
 
 
 def _replan(site: Site, number: int, rules: RuleSet) -> None:
-    """Plan a body's meeting again with these rules' settings."""
     _reload_members(site, number, settings=asdict(rules.settings))
 
 
 def _reload_members(site: Site, number: int, **changes: Any) -> None:
-    """Plan a body's meeting again with its day's members, and call the `members_changed` hooks."""
     update_meeting(site, HUB_ACTOR, number, **changes)
     for hook in implementations_of(MEMBERS_CHANGED):
         hook(site, number)
 
 
 def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> list[int]:
-    """Return the bodies' unopened meetings whose members, clerks or questioners have changed."""
     bodies_on = cache(partial(list_bodies, connection))
     outlines = ((number, schedule.outlines[number]) for number in schedule.unopened_private())
     return [
@@ -140,9 +135,6 @@ def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> 
 
 
 def _questioners_changed(connection: Connection, outline: Outline) -> bool:
-    """Return whether the delegates who may put questions at a meeting as non-members have
-    changed.
-    """
     if not (outline.host and outline.host.questioners):
         return False
     others = other_delegates(connection, outline.host, date.fromisoformat(first_day(outline)))

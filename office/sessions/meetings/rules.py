@@ -1,8 +1,4 @@
-"""Each kind of body's default rules, and the list of people of a meeting.
-
-A body is a committee or the like, and a meeting's `Host` names the bodies that hold it. The first
-of them leads. An instant meeting is an online call that is started without notice.
-"""
+"""Each kind of body's default rules, and the list of people of a meeting."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -78,7 +74,6 @@ class MeetingDraft(Struct, frozen=True, kw_only=True):
 
 
 def without_suspended(body: Body, suspended: Collection[str], *, in_total: bool) -> Body:
-    """Return a body with its suspended members listed apart."""
     if body.kind not in COUNCIL_BODIES:
         return body
     return replace(
@@ -144,7 +139,6 @@ def list_people(
 
 
 def _guest(guest: Guest, directory: Mapping[str, Person]) -> Person:
-    """Return a guest as a person on the meeting's list: an invitee, or somebody's substitute."""
     known = directory.get(guest.person, Person(id=guest.person, name=guest.name))
     role = Role.BEHALF if guest.represents else Role.INVITEE
     title = guest.title or known.title
@@ -160,7 +154,6 @@ def number_items(agenda: Iterable[str | Item], sitting: str) -> tuple[Item, ...]
 
 
 def with_questioning(agenda: Iterable[str | Item]) -> list[Item]:
-    """Mark the items whose titles announce questioning, and add one if there is none."""
     items = [Item(id="", title=entry) if isinstance(entry, str) else entry for entry in agenda]
     items = [
         replace(item, kind=ItemKind.QUESTIONING) if QUESTIONING.match(fold(item.title)) else item
@@ -173,14 +166,12 @@ def with_questioning(agenda: Iterable[str | Item]) -> list[Item]:
 
 
 def standing_invitees(kinds: Mapping[str, str]) -> tuple[str, str]:
-    """Return the People's Committee and the Fatherland Front, given the units' kinds by name."""
     executive = (name for name, kind in kinds.items() if kind == "peoples_committee")
     front = (name for name in kinds if FRONT.search(fold(name)))
     return next(executive, "Ủy ban nhân dân"), next(front, "Ủy ban Mặt trận Tổ quốc Việt Nam")
 
 
 def names_body(title: str, body: str) -> bool:
-    """Say whether a guest's title names an invited body, in full or by its usual initials."""
     title = fold(title)
     body = fold(body)
     return body in title or any(
@@ -238,7 +229,6 @@ def without_leavers(draft: MeetingDraft, was: Host, now: Host) -> tuple[str, Mee
 
 
 def keep_arrangements(plan: Plan, meeting: Meeting) -> Plan:
-    """Add what was arranged outside the draft: more sittings, remote rooms and observers."""
     rooms = {
         key: Room(id=key, name=room.name, kind=room.kind, joins=room.joins)
         for key, room in meeting.rooms.items()

@@ -1,7 +1,4 @@
-"""Applies today's suspensions of delegates to the meetings that have already opened.
-
-Their lists of people are no longer replaced from the roster, the dated register of delegates.
-"""
+"""Applies today's suspensions of delegates to the meetings that have already opened."""
 
 import secrets
 from collections.abc import Mapping
@@ -42,7 +39,6 @@ def follow_suspensions(site: Site, meetings: Mapping[int, Meeting]) -> None:
 
 
 def _record(site: Site, number: int, meeting: Meeting, command: RecordSuspensions) -> None:
-    """Send the command to a meeting, unless it would change nothing."""
     context = CommandContext(HUB_ACTOR, site.now())
     try:
         command.decide(meeting, context)  # without a change, it needs no turn at the journal's lock

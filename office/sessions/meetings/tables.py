@@ -29,8 +29,6 @@ body_rules = Table(
 
 
 class StoredBodyRules(Record, frozen=True):
-    """The rules that one body has saved for its meetings."""
-
     stored_in = body_rules
 
     id: int

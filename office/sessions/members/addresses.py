@@ -28,7 +28,6 @@ class AddressForm(Form):
 
 
 def index(request: PageRequest) -> Response:
-    """Show each delegate's address, those without one first."""
     return _page(request, _delegates(request), {}, [])
 
 
@@ -65,7 +64,6 @@ def save(request: PageRequest) -> Response:
 
 
 def _delegates(request: PageRequest) -> list[Delegate]:
-    """Return today's delegates, or those of the session that the address names."""
     if "session" in request.path:
         return roster_of(get_session(request).meeting)
     if number := parse_id(request.query.get("session", "")):

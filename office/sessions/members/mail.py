@@ -2,7 +2,7 @@
 
 A letter is one e-mail. Its matter is the id of what it is about, such as a meeting's notice. An
 occasion tells the letters about one matter apart, such as `reminder 2026-07-01`. A batch is the
-letters that one job sends. Zalo is a messaging app.
+letters that one job sends.
 """
 
 import secrets
@@ -58,8 +58,6 @@ class State(StrEnum):
 
 
 class Letter(NamedTuple):
-    """The content of one mail."""
-
     subject: str
     paragraphs: Sequence[str]
     files: Sequence[Enclosure] = ()
@@ -80,8 +78,6 @@ class Delivery(Struct):
 
 
 class Mailing(Struct, frozen=True):
-    """All letters about one notice or form."""
-
     kind: JobKind[BatchArgs]
     matter: int
     path: str = "/my"  # the delegates' page about it
@@ -128,7 +124,6 @@ class Mailing(Struct, frozen=True):
     def delivery(
         self, connection: Connection, settings: Settings, occasion: str, roster: Iterable[Delegate]
     ) -> Delivery:
-        """Sort the delegates by the state of their letter for an occasion."""
         delivery = Delivery()
         receiving = select(mailbox.c.person).where(RECEIVES_MAIL)
         reached = set(connection.scalars(receiving)) if settings.sends_mail else set()
@@ -147,12 +142,10 @@ class Mailing(Struct, frozen=True):
         return delivery
 
     def recipients(self, connection: Connection) -> Sequence[str]:
-        """Return the people to whom any letter has gone."""
         sent = select(letters.c.person).distinct().where(self.own, letters.c.state == State.SENT)
         return connection.scalars(sent).all()
 
     def last_day(self, connection: Connection) -> date | None:
-        """Return when delegates were last reminded."""
         latest = select(func.max(letters.c.day)).where(self.own, _REMINDERS)
         day: date | None = connection.scalar(latest)
         if by_zalo := last_occasion(connection, self._zalo_occasion(f"{REMINDER} ")):
@@ -160,13 +153,11 @@ class Mailing(Struct, frozen=True):
         return day
 
     def reminders(self, connection: Connection) -> int:
-        """Return on how many days reminders went out."""
         days = select(func.count(letters.c.day.distinct())).where(self.own, _REMINDERS)
         return connection.execute(days.where(letters.c.state == State.SENT)).scalar_one()
 
     @property
     def own(self) -> ColumnElement[bool]:
-        """The condition that matches this mailing's letters."""
         return (letters.c.kind == self.kind.name) & (letters.c.matter == self.matter)
 
 
@@ -182,13 +173,11 @@ def reminder_of(day: date) -> str:
 
 
 def addresses(connection: Connection) -> dict[str, str]:
-    """Return the e-mail address of each person who has one."""
     query = select(mailbox.c.person, mailbox.c.address).where(mailbox.c.address != "")
     return {row.person: row.address for row in connection.execute(query)}
 
 
 def letter_job(name: str, compose: Compose) -> JobKind[BatchArgs]:
-    """Return the job kind that composes and sends one sort of letter."""
     send = partial(_send, compose)
     return mail_job(
         name,
@@ -199,18 +188,15 @@ def letter_job(name: str, compose: Compose) -> JobKind[BatchArgs]:
 
 
 def mail(job: Job, address: str, letter: Letter) -> None:
-    """Send a letter to an address now."""
     body = "\n\n".join(filter(None, letter.paragraphs))
     deliver_mail(job, address, letter.subject, body, letter.files)
 
 
 def way_in(settings: Settings, language: str, path: str) -> str:
-    """Return the lines of a letter that lead to a delegate's page."""
     return f"{text(language, 'members.way_in')}\n{settings.public_origins[0]}{path}"
 
 
 def _batch(job: Job[BatchArgs]) -> Iterator[QueuedLetter]:
-    """Yield the waiting letters of a job's batch, and report the progress."""
     with job.office.connect() as connection:
         waiting = select(letters).where(_waiting(job.args)).order_by(letters.c.id)
         rows = fetch_all(connection, QueuedLetter, waiting)
@@ -265,19 +251,16 @@ def _record_failure(job: Job[BatchArgs], queued: QueuedLetter, error: UserError)
 def _mark(
     job: Job, which: ColumnElement[bool], state: State, reason: UserError | None = None
 ) -> None:
-    """Set the state of some letters, and the error that led to it."""
     trouble = reason and {"key": reason.reason, "values": reason.values}
     with write(job.office) as connection:
         connection.execute(letters.update().where(which).values(state=state, trouble=trouble))
 
 
 def _give_up(connection: Connection, args: BatchArgs, outcome: Outcome | None) -> None:
-    """Mark a batch's waiting letters as failed when its job ends for good."""
     _fail(connection, _waiting(args), outcome or Outcome(UNREACHABLE), queue_time(connection))
 
 
 def _fail(connection: Connection, which: ColumnElement[bool], why: Outcome, now: int) -> None:
-    """Mark letters as failed for good, and note them for those who sent them."""
     update = letters.update().where(which).values(state=State.FAILED, trouble=to_builtins(why))
     for row in connection.execute(update.returning(letters)).all():
         note_failure(

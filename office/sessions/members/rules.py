@@ -36,7 +36,6 @@ class Delegate(Struct, frozen=True, kw_only=True):
 
 
 def roster_of(meeting: Meeting) -> list[Delegate]:
-    """Return the delegates in office, group by group and then by given name."""
     listed, places = told_apart(meeting), {key: at for at, key in enumerate(meeting.groups)}
     serving = sorted(
         (person for person in meeting.people.values() if person.mandate),
@@ -82,14 +81,12 @@ def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:
 
 
 def is_heading(line: str) -> bool:
-    """Return whether a pasted line only names the sheet's columns."""
     return "@" not in line and any(
         MAIL_COLUMN.search(normalize_text(cell)) for cell in _cells(line)
     )
 
 
 def _cells(line: str) -> list[str]:
-    """Split a pasted line into cells, leaving out its addresses."""
     return [
         clean_for_print(value).strip()
         for value in re.split(r"[\t,;:<>]| - ", ADDRESS.sub("\t", line))

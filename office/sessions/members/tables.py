@@ -1,7 +1,6 @@
 """One row for each mail (letter) to a delegate.
 
-So nobody gets one twice, and the clerk sees who got none. An occasion tells the mails about one
-matter apart, such as a day's reminder. A batch is the mails that one job sends.
+So nobody gets one twice, and the clerk sees who got none.
 """
 
 from datetime import date
@@ -30,8 +29,6 @@ letters = Table(
 
 
 class QueuedLetter(Record, frozen=True):
-    """A mail to one delegate about one matter, waiting or sent."""
-
     stored_in = letters
 
     id: int

@@ -1,8 +1,4 @@
-"""Load the session that an office page is about, check access, and send it commands.
-
-A journal is a session's log of events; a command asks to add to it. The guard is the role check
-that runs before every page.
-"""
+"""Load the session that an office page is about, check access, and send it commands."""
 
 import re
 from collections.abc import Mapping
@@ -31,15 +27,12 @@ FORM_TIMEOUT = 10.0
 
 
 class SessionContext(Struct, frozen=True):
-    """A session, with the user's current roles in it."""
-
     number: int
     meeting: Meeting
     roles: frozenset[Role]
 
     @property
     def path(self) -> str:
-        """The base path of this session's pages."""
         return f"/office/sessions/{self.number}"
 
 
@@ -82,7 +75,6 @@ def get_session_by_number(request: PageRequest, number: int) -> SessionContext:
 
 
 def missed_periods(request: PageRequest, number: int, meeting: Meeting) -> Periods:
-    """Return the closed periods of a session that the user was shut out of."""
     in_council = frozenset[Role]() if meeting.host else request.user.roles
     return missed_by(meeting, request.session.person, request.user.roles_in(number) | in_council)
 
@@ -98,7 +90,6 @@ def known_session(request: PageRequest, context: SessionContext) -> SessionConte
 
 
 def accessible_sessions(request: PageRequest, outlines: Mapping[int, Outline]) -> set[int]:
-    """Return the numbers of the sessions in which the user may open this page."""
     allowed = _allowed_roles(request)
     return {
         number for number, roles in roles_by_session(request, outlines).items() if roles & allowed
@@ -108,7 +99,6 @@ def accessible_sessions(request: PageRequest, outlines: Mapping[int, Outline]) -
 def roles_by_session(
     request: PageRequest, outlines: Mapping[int, Outline]
 ) -> dict[int, frozenset[Role]]:
-    """Return the user's roles in each session, without loading any session."""
     context = command_context(request)
     sign_in_roles = rights.permitted_roles(request.session)
     schedule = request.site.sessions.schedule()

@@ -20,7 +20,6 @@ from office.sessions.session.membership.plans import plan_of_meeting
 
 
 def agenda_items(meeting: Meeting) -> list[Item]:
-    """Return the items that were not dropped, in their order."""
     items = (meeting.items[key] for key in meeting.agenda)
     return [item for item in items if item.stage is not ItemStage.DROPPED]
 

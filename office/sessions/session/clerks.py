@@ -17,7 +17,6 @@ from hub.web.requests import PageRequest
 
 
 def office_clerks(request: PageRequest) -> dict[str, Person]:
-    """Return the people whose open account makes them a clerk in every session."""
     return {
         account.person: Person(id=account.person, name=account.name, roles=(Role.CLERK,))
         for account in accounts.list_accounts(request.site.auth)
@@ -61,7 +60,6 @@ def with_lasting_staff(request: PageRequest, number: int, meeting: Meeting) -> M
 
 
 def _without_roles(meeting: Meeting, taken: Mapping[str, frozenset[Role]]) -> Meeting:
-    """Return a session without these roles, by person, and without those who had no other."""
     people = dict(meeting.people)
     for key, roles in taken.items():
         people[key] = reduce(without_role, roles, people[key])
@@ -79,7 +77,6 @@ def without_role(person: Person, role: Role) -> Person:
 
 
 def with_clerks(people: Iterable[Person], clerks: Iterable[Person]) -> tuple[Person, ...]:
-    """Return the people with each clerk added to the list, or given the clerk's role."""
     listed = {person.id: person for person in people}
     for clerk in clerks:
         listed[clerk.id] = with_role(listed.get(clerk.id, clerk), Role.CLERK)

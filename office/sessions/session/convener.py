@@ -1,7 +1,4 @@
-"""Determine and record whether the council or another body convenes a meeting.
-
-An outline is the summary of a stored session that is known without loading it.
-"""
+"""Determine and record whether the council or another body convenes a meeting."""
 
 from msgspec.structs import replace
 
@@ -26,7 +23,6 @@ def may_set_convener(request: PageRequest) -> bool:
 
 
 def convener_of(request: PageRequest, number: int, outline: Outline) -> Convener:
-    """Return the convener that the meeting would have if it were stored under this number."""
     outlines = {**request.site.sessions.schedule().outlines, number: outline}
     return Convener.COUNCIL if number in council_sessions(outlines) else Convener.OTHER
 
@@ -60,7 +56,6 @@ def parse_convener(value: str) -> Convener | None:
 
 
 def set_convener(request: PageRequest, number: int, convener: Convener | None) -> None:
-    """Record the convener as the current user."""
     if not may_set_convener(request):
         raise UserError("office.convener_rights")
     # The meeting's rules cannot see council roles, so the command runs with the hub's role.

@@ -1,8 +1,4 @@
-"""What a briefing says. It is printed and passed around, so it holds nothing confidential.
-
-A briefing prepares a delegate to meet voters. It lists the petitions and promises that concern
-their places, and the latest resolutions.
-"""
+"""What a briefing says. It is printed and passed around, so it holds nothing confidential."""
 
 from collections.abc import Collection, Iterator
 from datetime import date, timedelta
@@ -42,8 +38,6 @@ UNPROTECTED = ~exists().where(
 
 
 class Item(NamedTuple):
-    """One entry of a briefing: a petition, a promise or a resolution."""
-
     label: str
     text: str
     shape: str = ""  # a kind of the macro `state`
@@ -66,14 +60,11 @@ class Counts(NamedTuple):
 
 
 class BriefedPetition(Petition, frozen=True):
-    """A petition with the present deadline of its answer, and whether that is overdue."""
-
     owed_by: date | None
     late: bool | None
 
 
 def constituency_counts(request: PageRequest) -> Counts:
-    """Count the unsettled petitions and the promises of the user's constituency."""
     places = constituency(request.db, request)
     rows = _petitions(request.db, request.today, places.petition_ids(request.db))
     promises = list(_promises(request, places, {row.id for row in rows}))
@@ -81,7 +72,6 @@ def constituency_counts(request: PageRequest) -> Counts:
 
 
 def sections(request: PageRequest, places: Places) -> dict[str, list[Item]]:
-    """Return the items under each heading."""
     language = request.user.language
     t = partial(text, language)
     rows = _petitions(request.db, request.today, places.petition_ids(request.db))
@@ -110,7 +100,6 @@ def sections(request: PageRequest, places: Places) -> dict[str, list[Item]]:
 def describe_petitions(
     connection: Connection, today: date, ids: Collection[int], language: str
 ) -> list[PetitionText]:
-    """Describe those of these petitions that delegates may read, with personal data masked."""
     return [
         PetitionText(row.id, row.code, row.place, item.text, item.status)
         for row in _petitions(connection, today, ids)

@@ -1,8 +1,4 @@
-"""The places that a briefing covers, and the petitions raised there.
-
-A briefing prepares a delegate to meet voters. The gazetteer is the office's list of present and
-former communes.
-"""
+"""The places that a briefing covers, and the petitions raised there."""
 
 import re
 from datetime import date
@@ -58,7 +54,6 @@ class Places:
         return {head for head, commune, place in rows if (commune, place) in inside}
 
     def are_named_in(self, text: str) -> bool:
-        """Return whether a text names one of these places."""
         names = (
             self.gazetteer.by_id[key].name if isinstance(key, int) else key for key in self.names
         )

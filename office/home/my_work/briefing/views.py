@@ -1,8 +1,4 @@
-"""A briefing as a page, or as a PDF to print and to read offline.
-
-A briefing prepares a delegate to meet voters, with their petitions, the promises made to them, and
-the latest resolutions.
-"""
+"""A briefing as a page, or as a PDF to print and to read offline."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -29,7 +25,6 @@ from office.text.official.files import MAKERS
 def printout(
     request: PageRequest, title: str, facts: list[str], sections: dict[str, list[Item]]
 ) -> Printout:
-    """Lay out a briefing for printing, with its items numbered under each heading."""
     t = partial(text, request.user.language)
     blocks = [Paragraph(fact) for fact in facts]
     for heading, items in sections.items():
@@ -58,7 +53,6 @@ def _paragraphs(number: int, item: Item) -> Iterator[Paragraph]:
 
 
 def briefing(request: PageRequest) -> Response:
-    """Show the briefing for one meeting or for the constituency, or send it as a PDF."""
     meeting = get_own_meeting(request) if "id" in request.path else None
     if meeting and meeting.place:
         places = Places(request.db, request.today)

@@ -24,7 +24,6 @@ def body_paragraphs(texts: Sequence[str]) -> list[Paragraph]:
 
 
 def _body(texts: Sequence[str]) -> tuple[list[list[str]], list[Paragraph]]:
-    """Return each page's lines without headers and page numbers, and the headers separately."""
     pages = [_lines(text) for text in texts]
     running = running_lines(pages)
     pages = [[line for line in page if line not in running] for page in pages]
@@ -34,7 +33,6 @@ def _body(texts: Sequence[str]) -> tuple[list[list[str]], list[Paragraph]]:
 
 
 def _lines(page: str) -> list[str]:
-    """Return a page's lines without blank ones, rules and the label of a draft."""
     lines = (" ".join(line.split()) for line in page.splitlines() if line.strip())
     return [line for line in lines if not (DRAFT_LABEL.fullmatch(line) or RULE.fullmatch(line))]
 
@@ -67,7 +65,6 @@ def _without_page_number(lines: list[str], number: int, on_top: bool) -> list[st
 
 
 def _without_repeated_heads(pages: list[list[str]]) -> list[list[str]]:
-    """Drop the head of a table where it is printed again on a new page."""
     seen, kept = "\n", []
     for page in pages:
         cells = 0
@@ -79,5 +76,4 @@ def _without_repeated_heads(pages: list[list[str]]) -> list[list[str]]:
 
 
 def _is_head(cells: list[str], seen: str) -> bool:
-    """Return whether these cells appear in the text `seen` so far, and end with words."""
     return any(map(str.isalpha, cells[-1])) and "\n{}\n".format("\n".join(cells)) in seen

@@ -1,7 +1,7 @@
 """Finds the row and the column of each changed cell of a table.
 
 Tables are read from where the words are printed, so a PDF and a Word file are treated alike. A
-table's head is its rows of column titles. A line is one clause in both versions.
+table's head is its rows of column titles.
 """
 
 import re
@@ -26,8 +26,6 @@ Row = list[Words]  # its paragraphs, from the left
 
 
 class Cell(Struct, eq=False):
-    """A printed cell, with the names of its row and its column, either of which may be empty."""
-
     row: str
     column: str
     page: int
@@ -45,7 +43,6 @@ class _Content(NamedTuple):
 def with_cells(
     lines: Sequence[ClauseDiff], old: Words, old_pages: Pages, new: Words, new_pages: Pages
 ) -> list[ClauseDiff]:
-    """Return the lines, each with the cells in which it differs."""
     was, now = _Side(old, old_pages), _Side(new, new_pages)
     results = []
     for line in lines:
@@ -58,13 +55,10 @@ def with_cells(
 
 
 class _Side:
-    """One version, whose clauses are read in their order."""
-
     def __init__(self, words: Words, pages: Pages) -> None:
         self._finder, self._cells = WordFinder(words), _cells_by_word(pages)
 
     def read(self, pieces: Sequence[Piece]) -> tuple[list[_Content], bool]:
-        """Return the cells of the next clause, and whether it differs outside them."""
         if not (self._cells and pieces):
             return [], any(differs for _, differs in pieces)
         marked, offset = set(self._finder.marked(pieces)), self._finder.start
@@ -110,7 +104,6 @@ def _by_name(contents: Sequence[_Content]) -> dict[tuple[str, str, int], _Conten
 
 
 def _cells_by_word(pages: Pages) -> Mapping[tuple[int, int], Cell]:
-    """Return the cell of each word in the body of a table, by the word's page and index."""
     read = [read_page(*page) for page in enumerate(pages, 1)]
     running = set(headers_of(read))
     cells: dict[tuple[int, int], Cell] = {}
@@ -160,7 +153,6 @@ def _has_figure(row: Row) -> bool:
 
 
 def _has_years(row: Row) -> bool:
-    """Return whether a row's only figures are years, which may title columns."""
     figures = (text for text in map(text_of, row) if _FIGURE.fullmatch(text))
     return all(re.fullmatch(r"20\d\d", text) for text in figures)
 
@@ -179,12 +171,10 @@ def _column_name(words: Words, row: Row, head: Row) -> str:
 
 
 def _is_one_level(row: Row) -> bool:
-    """Return whether no paragraph of a row stands above another."""
     return all(_right(words) < _left(after) for words, after in pairwise(row))
 
 
 def _text_above_and_below(words: Words, row: Row) -> str:
-    """Return the text of a row's paragraphs that share some of their width with these words."""
     stacked = (
         other for other in row if _left(other) < _right(words) and _left(words) < _right(other)
     )

@@ -34,13 +34,10 @@ class Place(NamedTuple):
 
     @property
     def own(self) -> str:
-        """The number that is printed before the unit."""
         return self.point or self.clause or self.article
 
 
 class Clause(Struct):
-    """A unit's words without its number, and the page on which it begins."""
-
     place: Place
     text: str
     page: int

@@ -41,8 +41,6 @@ def read_docx_text(docx: bytes) -> DocxText | None:
 
 
 class _Reader:
-    """Collects the paragraphs of a DOCX's body, text boxes, notes, headers and footers."""
-
     def __init__(self, package: Package) -> None:
         self._package, self._main = package, package.main_part()
         self._body, self._paragraphs = open_docx(package)
@@ -77,7 +75,6 @@ class _Reader:
         return [notes[key] for key in cited if key in notes]
 
     def _passages(self, parts: list[Element]) -> list[Passage]:
-        """Return the paragraphs of some parts with their fonts, without struck text."""
         return [
             Passage(tuple(Run(text, font.name) for text, font in spans if not font.struck))
             for part in parts
@@ -85,7 +82,6 @@ class _Reader:
         ]
 
     def _spans(self, part: Element) -> Iterator[list[Span]]:
-        """Yield each paragraph's spans, and collect the text boxes and note references in it."""
         _clear_page_numbers(part)
         _mark_unread(part)
         for paragraph in find_nearest(part, "p"):
@@ -99,7 +95,6 @@ class _Reader:
 
 
 def _lines(paragraphs: Iterable[str]) -> list[str]:
-    """Split paragraphs into tidy lines, without blank ones, rules and the label of a draft."""
     lines = (
         " ".join(line.split())
         for paragraph in paragraphs

@@ -1,8 +1,4 @@
-"""Finds each change on the pages of the new version, for the reader to mark.
-
-A piece is a stretch of a clause's text, and is marked if the other version lacks it. A clause's
-fate is what became of it, such as changed or moved.
-"""
+"""Finds each change on the pages of the new version, for the reader to mark."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -25,8 +21,6 @@ class ChangeLocation(Struct, frozen=True):
 
 
 class WordFinder:
-    """Finds clauses among a version's words, each after the one before."""
-
     def __init__(self, words: Words) -> None:
         self._words, self._letters = words, letters_of(words)
         self._starts = list(
@@ -35,9 +29,6 @@ class WordFinder:
         self.start = self.end = 0
 
     def marked(self, pieces: Sequence[Piece]) -> Words:
-        """Advance to the clause that these pieces form, and return the words of its
-        marked pieces.
-        """
         self.start = self.end = self._letters.index(_letters(pieces), self.end)
         tokens: Words = []
         for piece in pieces:
@@ -47,11 +38,9 @@ class WordFinder:
         return list(dict.fromkeys(tokens))
 
     def word_before(self, offset: int) -> Token:
-        """Return the word that holds the letter before an offset."""
         return self._words[self._index(max(0, offset - 1))]
 
     def _index(self, offset: int) -> int:
-        """Return the index of the word that holds the letter at an offset."""
         return bisect_right(self._starts, offset) - 1
 
 
@@ -77,12 +66,10 @@ def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Itera
 
 
 def _letters(pieces: Sequence[Piece]) -> str:
-    """Return the text of some pieces without spaces."""
     return "".join("".join(text for text, _ in pieces).split())
 
 
 def _boxes(words: Words) -> list[tuple[int, int, int, int, int]]:
-    """Return one box for each run of neighbouring words in a line."""
     runs: list[tuple[Token, Token]] = []
     for word in words:
         last = runs[-1][1] if runs else word

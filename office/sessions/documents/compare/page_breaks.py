@@ -1,8 +1,7 @@
 """Undoes what a page break does to a table: its head is repeated, and a row is cut in two.
 
-A table's head is its row of column titles. "Letters" are text without spaces, and `other` is the
-letters of the version that this one is compared with. `tail` is the last words of a page, and `top`
-the first of the next.
+"Letters" are text without spaces, and `other` is the letters of the version that this one is
+compared with. `tail` is the last words of a page, and `top` the first of the next.
 """
 
 import re
@@ -32,7 +31,6 @@ def repeated_heads(pages: Sequence[Words]) -> set[str]:
 
 
 def _is_copy(first: Token, other: Token) -> bool:
-    """Return whether two words have the same text and left edge."""
     return first.text == other.text and abs(first.left - other.left) <= SLACK
 
 

@@ -39,7 +39,6 @@ def place_both(
 
 
 def _tokens(paragraphs: list[str]) -> Words:
-    """Split paragraphs into words that have no position yet."""
     return [
         Token(word, 1, UNPRINTED, 0, 0, 0, 0, starts=not at)
         for paragraph in paragraphs
@@ -95,7 +94,6 @@ def _copy_position(word: Token, to: Token) -> None:
 
 
 def _paragraphs(words: Words) -> list[Paragraph]:
-    """Group words into paragraphs, each with the page on which it begins."""
     starts = [at for at, word in enumerate(words) if word.starts or not at]
     spans = pairwise([*starts, len(words)])
     return [Paragraph(words[start].page, text_of(words[start:end])) for start, end in spans]

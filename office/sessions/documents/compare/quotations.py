@@ -49,7 +49,6 @@ def quoted_positions(paragraphs: Sequence[str]) -> set[int]:
 
 
 def follows(article: str, before: str) -> bool:
-    """Return whether an article comes right after another: 6 or 5a after 5, and 1 after none."""
     number, previous = (int(re.sub(r"\D", "", label) or 0) for label in (article, before))
     if article.isdecimal():
         return number == previous + 1
@@ -70,23 +69,19 @@ def blank_quotations(text: str) -> str:
 
 
 def _article_number(text: str) -> int:
-    """Return the number of the article that a paragraph begins, or 0."""
     return int(match[1]) if (match := _ARTICLE.match(text)) else 0
 
 
 def _balance(text: str) -> int:
-    """Return how many more quotation marks a text opens than it closes."""
     return sum(1 if mark["opening"] else -1 for mark in _MARK.finditer(text))
 
 
 def _opens(text: str) -> bool:
-    """Return whether a paragraph opens a quotation and leaves it open."""
     opening = _OPENING.search(text)
     return opening is not None and _balance(text[opening.end() - 1 :]) > 0
 
 
 def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
-    """Return the position after a quotation that opens within the given article."""
     limit, closed = _closing(paragraphs, start)
     first = _OPENING.split(paragraphs[start], maxsplit=1)[-1]
     last_quoted = _article_number(first)
@@ -115,7 +110,6 @@ def _end(paragraphs: Sequence[str], start: int, article: int) -> int:
 def _unmarked_end(
     paragraphs: Sequence[str], lead_in: re.Match[str], start: int, article: int
 ) -> int:
-    """Return the position after the articles that an amendment quotes without quotation marks."""
     order = lead_in.string[: lead_in.start()]
     named = _amended_articles(order)
     last = _label(lead_in.string[lead_in.end() :])
@@ -155,12 +149,10 @@ def _amended_articles(order: str) -> set[str]:
 
 
 def _label(text: str) -> str:
-    """Return the label of the article that a paragraph begins, such as "5a", or ""."""
     return match[1] if (match := _HEADING.match(text)) else ""
 
 
 def _begins_articles(paragraphs: Sequence[str], position: int) -> bool:
-    """Return whether an article or its chapter begins here, outside any quotation marks."""
     lines = paragraphs[position : position + 5]
     if not lines or not (_label(lines[0]) or _DIVISION.match(lines[0])):
         return False

@@ -101,7 +101,6 @@ def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
 
 
 def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[int, int, int, int]]:
-    """Yield matching words from the start of two ranges, until one has no counterpart."""
     while was and now:
         if not (sizes := _same_word(old, new, was, now) or _replaced(old, new, was, now)):
             return
@@ -122,7 +121,6 @@ def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int]
 
 
 def _sizes(words: Words, within: range) -> Iterator[int]:
-    """Yield each word's number of pieces: one, or more for an amount that a narrow cell has cut."""
     while within:
         amounts = (size for text, size in _mended(words, within) if _AMOUNT.fullmatch(text))
         yield (size := max(amounts, default=1))
@@ -174,7 +172,6 @@ def _anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
 
 
 def _unique_runs(words: list[str]) -> dict[tuple[str, ...], int]:
-    """Return the position of each run of `ANCHOR` words that occurs only once."""
     runs = [tuple(words[at : at + ANCHOR]) for at in range(len(words))]
     counts = Counter(runs)
     return {run: at for at, run in enumerate(runs) if counts[run] == 1}

@@ -22,8 +22,6 @@ Pair = tuple[Clause | None, Clause | None]
 
 
 class Fate(StrEnum):
-    """What became of a clause between the old and the new version."""
-
     SAME = auto()
     RENUMBERED = auto()
     CHANGED = auto()
@@ -78,7 +76,6 @@ def compare(old: Sequence[Clause], new: Sequence[Clause]) -> list[ClauseDiff]:
 
 
 def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
-    """Yield the clauses in pairs, with None on the side that lacks one."""
     was, now = ([(clause.place.level, clause.text) for clause in side] for side in (old, new))
     for tag, a, b, c, d in SequenceMatcher(None, was, now, autojunk=False).get_opcodes():
         gap = old[a:b], new[c:d]
@@ -86,7 +83,6 @@ def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
 
 
 def _paired(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
-    """Pair a stretch of differing clauses by likeness, and yield the others alone."""
     a = c = 0
     for b, d in _best_partners(old, new):
         yield from ((was, None) for was in old[a:b])
@@ -136,7 +132,6 @@ def _diff_clause(
 
 
 def _fate(old: Clause | None, new: Clause | None) -> Fate:
-    """Return what became of a clause that has not moved."""
     if old is None or new is None:
         return Fate.ADDED if new else Fate.REMOVED
     if old.text != new.text:

@@ -1,8 +1,4 @@
-"""Counts and locates what an issued version changed, for the tablets' "3 chỗ mới".
-
-To issue a version is to release it to its readers. A rendition is the PDF and the page pictures
-made from one uploaded file. A comparison's lines are its clauses, each with its old and new text.
-"""
+"""Counts and locates what an issued version changed, for the tablets' "3 chỗ mới"."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -67,7 +63,6 @@ def stored_places(office: Engine, version: int) -> object:
 
 
 def load_source(office: Engine, settings: Settings, rendition: int) -> Source:
-    """Load the words on a rendition's pages, and its original file if that is a DOCX."""
     query = select(pages.c.paragraphs).filter_by(rendition=rendition).order_by(pages.c.number)
     with office.connect() as connection:
         printed = list(connection.scalars(query))
@@ -76,14 +71,12 @@ def load_source(office: Engine, settings: Settings, rendition: int) -> Source:
 
 
 def compare_sources(old: Source, new: Source) -> tuple[list[ClauseDiff], bool]:
-    """Return the lines of a comparison, and whether the words come from printed pages."""
     was, now, from_pages = _read(old, new)
     lines = compare(was.clauses, now.clauses)
     return with_cells(lines, was.words, old.pages, now.words, new.pages), from_pages
 
 
 def lines_of(old: Pages, new: Pages) -> list[ClauseDiff]:
-    """Compare two versions by the words on their pages."""
     return compare_sources(Source(old), Source(new))[0]
 
 
@@ -93,7 +86,6 @@ def encoded_lines(old: Pages, new: Pages) -> bytes:
 
 
 def changes_between(old: Source, new: Source) -> list[ChangeLocation]:
-    """Return where the new version differs from the old one."""
     was, now, _ = _read(old, new)
     lines = compare(was.clauses, now.clauses)
     return list(locate_changes(lines, was.words, now.words)) if now.words else []
@@ -116,7 +108,6 @@ def _read(old: Source, new: Source) -> tuple[VersionText, VersionText, bool]:
 
 
 def _count(job: Job[CountArgs]) -> None:
-    """Compare a version with the one issued before it, and store the changes."""
     with job.office.connect() as connection:
         new = fetch_one(
             connection, DocumentVersion, select(versions).filter_by(id=job.args.version)

@@ -1,7 +1,6 @@
 """The comparison as the table "dự thảo / tiếp thu / giải trình", for the page and as DOCX.
 
-Its columns are the old draft, the new one, and the office's response to comments. A line is one
-clause in both versions, and its fate is what became of it, such as changed or added.
+Its columns are the old draft, the new one, and the office's response to comments.
 """
 
 from collections.abc import Container, Mapping, Sequence
@@ -29,7 +28,6 @@ def label(language: str, clause: Clause) -> str:
 
 
 def describe_fate(language: str, line: ClauseDiff) -> str:
-    """Return what became of a clause, and the number it had if that is another."""
     content = text(language, f"compare.fate_{line.fate}")
     if line.old and line.new and line.old.place != line.new.place:
         return text(language, "compare.was", fate=content, place=label(language, line.old))
@@ -77,7 +75,6 @@ def as_table(
 
 
 def _cells(language: str, line: ClauseDiff) -> list[str | MarkedText]:
-    """Return a clause's cells: its place and fate, its old text, and its new text."""
     from office.kit.export import MarkedText
 
     places = (label(language, clause) for clause in (line.new, line.old) if clause)

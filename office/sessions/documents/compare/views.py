@@ -53,7 +53,6 @@ class VersionComparison(Struct, frozen=True):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the comparison, with a form for the response to each clause."""
     comparison, language = _load_comparison(request), request.user.language
     payload = {
         "label": partial(label, language),
@@ -91,7 +90,6 @@ def respond(request: PageRequest) -> Response:
 
 
 def table(request: PageRequest) -> Response:
-    """Download the comparison and the responses as a DOCX table."""
     comparison, language = _load_comparison(request), request.user.language
     answers = {
         key: f"{text(language, f'compare.verdict_{verdict}')}: {words}"
@@ -105,7 +103,6 @@ def table(request: PageRequest) -> Response:
 
 
 def _save_response(request: PageRequest, key: dict[str, Any], answer: tuple[str, str]) -> None:
-    """Save or delete a response, unless a colleague has changed it since the form was shown."""
     verdict, words = answer
     if len(words) > LONGEST:
         raise UserError("compare.too_long", most=LONGEST)

@@ -51,12 +51,10 @@ def text_of(words: Iterable[Token]) -> str:
 
 
 def letters_of(words: Iterable[Token]) -> str:
-    """Return the text without spaces, which a narrow cell adds in the middle of a word."""
     return "".join(text_of(words).split())
 
 
 def _text_as_page(text: str) -> StoredPage:
-    """Return plain text as a page with a paragraph a line."""
     return [
         [(word, 10 * x, MARGIN + 10 * y, 9, 9) for x, word in enumerate(line.split())]
         for y, line in enumerate(text.splitlines())
@@ -64,7 +62,6 @@ def _text_as_page(text: str) -> StoredPage:
 
 
 def read_page(number: int, stored: StoredPage | str) -> list[Words]:
-    """Return a page's paragraphs without its number, rules and the label of a draft."""
     indexes = count()
     page = [
         [
@@ -84,7 +81,6 @@ def read_page(number: int, stored: StoredPage | str) -> list[Words]:
 
 
 def _page_number(number: int, page: list[Words]) -> Words:
-    """Return the words of the page number printed at the top or bottom of a page, if any."""
     words = [word for paragraph in page for word in paragraph]
     by_height = sorted(words, key=lambda word: word.middle)
     for edge in by_height[:1] + by_height[-1:]:
@@ -102,7 +98,6 @@ def _page_number(number: int, page: list[Words]) -> Words:
 
 
 def _is_decoration(words: Words, page: list[Words]) -> bool:
-    """Return whether a paragraph is a typed rule or the label of a draft."""
     text = text_of(words)
     if DRAFT_LABEL.fullmatch(text):
         return text != "Dự thảo" or _stands_alone(words, page)
@@ -114,7 +109,6 @@ def _in_margin(word: Token) -> bool:
 
 
 def _stands_alone(words: Words, page: list[Words]) -> bool:
-    """Return whether no other paragraph is printed beside this one."""
     others = (word for paragraph in page if paragraph is not words for word in paragraph)
     return not any(words[0].top <= word.middle <= words[-1].bottom for word in others)
 
@@ -129,7 +123,6 @@ def _edges(page: list[Words]) -> list[Words]:
 
 
 def headers_of(pages: Sequence[list[Words]]) -> list[str]:
-    """Return the texts of the headers and footers."""
     return running_lines([[text_of(words) for words in _edges(page)] for page in pages])
 
 

@@ -1,8 +1,4 @@
-"""Submits, approves and moves the chosen versions, all in one change.
-
-A version goes from draft to submitted, approved and issued, which releases it to its readers.
-Moving files its document under another agenda item.
-"""
+"""Submits, approves and moves the chosen versions, all in one change."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -39,7 +35,6 @@ STEPS = {
 
 
 def act(request: PageRequest) -> Response:
-    """Run the action of the pressed button. Issuing and moving first ask for more details."""
     context, ids, back = get_session(request), chosen_ids(request), request.form.get("back")
     wanted = next((entry for entry in Act if entry == request.form.get("act")), None)
     if wanted is None or not may(context.roles, wanted):
@@ -80,7 +75,6 @@ def chosen_ids(request: PageRequest) -> list[int]:
 def selected_versions(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> list[DossierVersion]:
-    """Return the chosen versions that belong to this session and that the user may see."""
     return versions_where(
         connection, in_session(request, context) & versions.c.id.in_(chosen_ids(request))
     )
@@ -110,7 +104,6 @@ def _notify_approvers(tx: Change, context: SessionContext, count: int) -> None:
 
 
 def _ask_where(request: PageRequest, context: SessionContext) -> Response:
-    """Show the form that asks for the item to move the chosen versions to."""
     places = places_in(request.user.language, folders_of(request.db, request, context))
     chosen = selected_versions(request.db, request, context)
     return render_page(request, "move", context.roles, held=context, places=places, rows=chosen)
@@ -119,7 +112,6 @@ def _ask_where(request: PageRequest, context: SessionContext) -> Response:
 def _move(
     tx: Change, request: PageRequest, context: SessionContext, chosen: list[DossierVersion]
 ) -> int:
-    """File the versions' documents under the item in the form, and return their number."""
     if request.form["item"] not in places_in(
         request.user.language, folders_of(tx.connection, request, context)
     ):

@@ -1,8 +1,4 @@
-"""Finds whom a version was issued to, and which of them have opened it.
-
-To issue a version is to release it to its readers. A folder holds the documents of one agenda item,
-and a paper is one document with its versions.
-"""
+"""Finds whom a version was issued to, and which of them have opened it."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -22,8 +18,6 @@ from office.sessions.documents.tables import openings
 
 
 class Reach(NamedTuple):
-    """How many of the people to whom a version was issued have opened it."""
-
     opened: int
     people: int
 
@@ -33,7 +27,6 @@ class Reach(NamedTuple):
 
 
 def audience_of(connection: Connection, meeting: Meeting, version: DossierVersion) -> list[Person]:
-    """Return who should open a version: the delegates in office, or those who were named."""
     named = (
         set() if version.to_all else recipients_by_document(connection, [version])[version.document]
     )
@@ -69,7 +62,6 @@ def reach_of(
 
 
 def before_votes(meeting: Meeting, folders: Iterable[Folder]) -> list[DossierVersion]:
-    """Return the first issued version of each item on which the delegates have yet to vote."""
     firsts = (
         next((paper.issued for paper in folder.papers if paper.issued), None)
         for folder in folders
@@ -79,7 +71,6 @@ def before_votes(meeting: Meeting, folders: Iterable[Folder]) -> list[DossierVer
 
 
 def by_group(meeting: Meeting, people: Iterable[Person]) -> list[tuple[Group | None, list[Person]]]:
-    """Return people by their delegate group, and last those who have none."""
     members: dict[Group | None, list[Person]] = {
         group: [] for group in (*meeting.groups.values(), None)
     }

@@ -1,7 +1,6 @@
 """Adds the state of the documents to a session's checklist.
 
-Issued documents have been released to their readers. A partial one has not reached all the
-delegates who need it.
+A partial one has not reached all the delegates who need it.
 """
 
 from collections.abc import Iterator
@@ -18,7 +17,6 @@ from office.sessions.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield one line for organizers, which counts the issued, waiting and missing documents."""
     t = partial(text, request.user.language)
     if not context.roles & KEEPERS:
         return

@@ -1,9 +1,4 @@
-"""Renders the dossiers' templates with the values that they all use.
-
-A dossier is the page of one agenda item's documents. A folder holds the documents of one agenda
-item, and a paper is one document with its versions. A remark is a message to the clerk about a
-file: a translation key with its values.
-"""
+"""Renders the dossiers' templates with the values that they all use."""
 
 from collections.abc import Collection, Iterable
 from functools import partial
@@ -32,7 +27,6 @@ from office.sessions.documents.dossiers.rules import UNSENT, Act, VersionStatus,
 def render_page(
     request: PageRequest, name: str, roles: frozenset[Role], /, **values: Any
 ) -> Response:
-    """Render `dossiers/{name}.html` with `values`, the user's rights and the shared helpers."""
     language = request.user.language
     shared = {
         "paths": paths,
@@ -72,7 +66,6 @@ def places_in(language: str, folders: Iterable[Folder], own: str = "") -> dict[s
 def next_step_context(
     roles: frozenset[Role], papers: Collection[FiledDocument]
 ) -> dict[str, object]:
-    """Return the template values for the bar that offers these documents' next step."""
     statuses = {paper.latest.id: paper.standing for paper in papers}
     unsent = [id for id, status in statuses.items() if status in UNSENT]
     return {
@@ -84,12 +77,10 @@ def next_step_context(
 
 
 def _remarks(language: str, version: DossierVersion) -> list[str]:
-    """Return a version's remarks in the user's language."""
     return [text(language, remark["key"], **remark.get("values", {})) for remark in version.remarks]
 
 
 def _result_message(request: PageRequest) -> str:
-    """Return the message about the last action, from the query that `paths.after` wrote."""
     key = f"dossiers.did_{request.query.get('did', '')}"
     count, left = (request.query.get(name, "0")[:5] for name in ("count", "left"))
     if key not in catalogue(request.user.language) or not (count + left).isdecimal():

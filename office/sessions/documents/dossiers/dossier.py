@@ -37,7 +37,6 @@ def index(request: PageRequest) -> Response:
 def show_dossier(
     request: PageRequest, context: SessionContext, item: str, name: str = "dossier", **more: Any
 ) -> Response:
-    """Answer with a dossier, or with a template that extends it."""
     folder = folder_of(request.db, request, context, item)
     rows = [version for paper in folder.papers for version in paper.versions]
     sent = [version for version in rows if version.issued_at]
@@ -86,6 +85,5 @@ def select_unerased(session: int, item: str) -> Select[Any]:
 
 
 def _count_stored(connection: Connection, session: int, item: str) -> int:
-    """Count an item's documents that are not erased."""
     counted = select(func.count()).select_from(select_unerased(session, item).subquery())
     return connection.scalar(counted) or 0

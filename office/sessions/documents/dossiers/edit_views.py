@@ -29,11 +29,9 @@ class ItemField(TextField):
     choices: Mapping[str, str] = {}
 
     def format(self, value: Any) -> str:
-        """Return the label of an item's id, or the id itself if it is unknown."""
         return self.choices.get(value, str(value))
 
     def pre_validate(self, form: object) -> None:
-        """Refuse an item that is not among the choices."""
         if self.data not in self.choices:
             raise Invalid(self, "dossiers.item_unknown")
 
@@ -48,7 +46,6 @@ class FactsForm(Form):
 
 
 def index(request: PageRequest) -> Response:
-    """Show the form, with the errors of a submitted one."""
     context = get_session(request)
     version, form = _form(request.db, request, context)
     if request.form:
@@ -79,7 +76,6 @@ def save(request: PageRequest) -> Response:
 def _form(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> tuple[DossierVersion, FactsForm]:
-    """Return the version in the address, and the form for its document."""
     _, version = get_version(connection, request, context)
     stored = get_or_404(connection, Document, version.document).as_dict()
     language, place = request.user.language, {"item": version.item or paths.GENERAL}

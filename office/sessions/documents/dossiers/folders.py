@@ -1,8 +1,4 @@
-"""Loads a session's documents as the office files them, in one folder for each agenda item.
-
-A paper is one document with its versions. To issue a version is to release it to its readers.
-`SHELF` joins each version to its document and to its rendition, the pages made from its file.
-"""
+"""Loads a session's documents as the office files them, in one folder for each agenda item."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
@@ -79,7 +75,6 @@ class FiledDocument(Struct, frozen=True):
 
     @property
     def issued(self) -> DossierVersion | None:
-        """The version that its readers have."""
         return next(
             (version for version in reversed(self.versions) if version.state == State.ISSUED), None
         )
@@ -124,7 +119,6 @@ def version_status(version: DossierVersion) -> VersionStatus:
 
 @cached_sql
 def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
-    """Select the versions that meet a condition as `DossierVersion`, without their outlines."""
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
     present = {"state": present_state(), "withdrawn_because": withdrawal_reason()}
     kept = (
@@ -136,13 +130,11 @@ def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[*tuple[An
 
 
 def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[DossierVersion]:
-    """Return the versions that meet a condition on `SHELF`, ordered by document and number."""
     return fetch_all(connection, DossierVersion, _select_dossier_versions(condition))
 
 
 @cached_sql
 def _newest_states(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
-    """Select item, states and reason for return of each document's newest matching version."""
     newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
     ids = newest.group_by(versions.c.document).correlate(None)
     facts = documents.c.item, present_state(), renditions.c.state
@@ -160,7 +152,6 @@ def count_by_status(
 
 
 def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[FiledDocument]:
-    """Return the documents with their matching versions, ordered by kind as in a dossier."""
     by_document = groupby(versions_where(connection, condition), lambda row: row.document)
     papers = [FiledDocument([*group]) for _, group in by_document]
     return sorted(papers, key=lambda paper: list(Kind).index(Kind(paper.latest.kind)))
@@ -187,7 +178,6 @@ def voters_left_out(meeting: Meeting, named: Collection[str]) -> int:
 
 
 def in_session(request: PageRequest, context: SessionContext) -> ColumnElement[bool]:
-    """Return the condition that a version belongs to this session and the user may see it."""
     return _in_session(reader_of(request), context.number)
 
 
@@ -253,7 +243,6 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
 def folder_of(
     connection: Connection, request: PageRequest, context: SessionContext, item: str
 ) -> Folder:
-    """Return the folder of an item, or raise NotFound."""
     for folder in folders_of(connection, request, context):
         if folder.id == item:
             return folder
@@ -265,7 +254,6 @@ def papers_in(folders: Iterable[Folder]) -> list[FiledDocument]:
 
 
 def partly_sent(papers: Iterable[FiledDocument]) -> list[int]:
-    """Return the issued versions that wait for more recipients."""
     partial = (paper for paper in papers if paper.standing is VersionStatus.PARTIAL)
     return [paper.issued.id for paper in partial if paper.issued]
 
@@ -277,7 +265,6 @@ def numbers_of(meeting: Meeting) -> dict[str, int]:
 
 
 def day_of(meeting: Meeting, item: str) -> date | None:
-    """Return the day of the sitting in which an item is planned."""
     sitting = meeting.sittings.get(meeting.items[item].sitting)
     return date.fromisoformat(sitting.starts[:10]) if sitting and sitting.starts else None
 
@@ -288,10 +275,6 @@ def voting_item(meeting: Meeting, item: str) -> str:
 
 
 def is_decided(meeting: Meeting, folder: Folder) -> bool:
-    """Return whether the council has voted on what a folder holds.
-
-    A ballot on persons does not decide the draft resolution that is to confirm its result.
-    """
     item = folder.id
     declared = declared_votes(meeting)
     # A vote with a `sheet` is a ballot on persons.
@@ -315,7 +298,6 @@ def _has_draft(folder: Folder) -> bool:
 
 
 def is_voted_on(meeting: Meeting, folder: Folder) -> bool:
-    """Return whether the programme, or a draft in the folder, calls for a vote."""
     agenda_progress = progress(meeting)
     planned = folder.id in agenda_progress.purposes or folder.id in agenda_progress.voted_under
     return bool(folder.number) and (_has_draft(folder) or planned)
@@ -327,7 +309,6 @@ def awaits_vote(meeting: Meeting, folder: Folder) -> bool:
 
 
 def _missing_kind(meeting: Meeting, item: str, papers: list[FiledDocument]) -> Kind | None:
-    """Return the kind of paper that an item needs and lacks, if any."""
     if item in headings(meeting.items):
         return None
     kind = meeting.items[item].kind

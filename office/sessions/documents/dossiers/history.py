@@ -31,7 +31,6 @@ class DocumentEvent(NamedTuple):
 def document_history(
     connection: Connection, papers: Iterable[FiledDocument]
 ) -> list[DocumentEvent]:
-    """Return the events of some documents, the latest first."""
     events: list[DocumentEvent] = []
     for paper in papers:
         events += [
@@ -49,7 +48,6 @@ def document_history(
 
 
 def _merged(events: list[DocumentEvent]) -> DocumentEvent:
-    """Combine the events of one change to one version into one."""
     verbs = list(dict.fromkeys(verb for event in events for verb in event.verbs))
     reason = next((event.reason for event in events if event.reason), "")
     edits = tuple(edit for event in events for edit in event.edits)
@@ -63,7 +61,6 @@ def _build_event(
 
 
 def _state_events(connection: Connection, version: DossierVersion) -> Iterator[DocumentEvent]:
-    """Yield the filing of a version and each change of its state."""
     for revision in history(connection, versions, version.id):
         before, after = revision.before, revision.after
         if after and not before:
@@ -76,7 +73,6 @@ def _state_events(connection: Connection, version: DossierVersion) -> Iterator[D
 def _returns_and_reminders(
     connection: Connection, version: DossierVersion
 ) -> Iterator[DocumentEvent]:
-    """Yield each return of a version to its author, and each reminder to open it."""
     for table, verb in ((returns, "draft"), (reminders, "reminded")):
         for entry in (
             connection.execute(select(table).filter_by(version=version.id)).mappings().all()
@@ -86,7 +82,6 @@ def _returns_and_reminders(
 
 
 def _document_events(connection: Connection, version: DossierVersion) -> Iterator[DocumentEvent]:
-    """Yield the changes to a document's facts, item and rule for offline copies."""
     for revision in history(connection, documents, version.document):
         if revision.before and revision.after:
             old, new = revision.before, revision.after

@@ -48,14 +48,11 @@ FIELDS = 2000  # a box for each person
 
 
 class Circle(NamedTuple):
-    """A set of people across delegate groups, such as a committee, chosen with one checkbox."""
-
     name: str
     people: set[str]
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form for issuing the chosen versions, with proposed recipients."""
     context = get_session(request)
     issuable = _issuable(request.db, request, context)
     named = recipients_by_document(request.db, issuable)
@@ -90,7 +87,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PageRequest) -> Response:
-    """Issue the chosen versions, or show the form again with the refusal."""
     context = get_session(request)
     try:
         count = run_idempotent(request, lambda tx: _issue(tx, request, context))
@@ -103,7 +99,6 @@ def send(request: PageRequest) -> Response:
 
 
 def _issue(tx: Change, request: PageRequest, context: SessionContext) -> int:
-    """Check the form, set recipients and offline rule, and return how many were newly issued."""
     issuable, to = _issuable(tx.connection, request, context), request.form.get("to")
     require_unchanged(
         request, _watched_state(issuable, recipients_by_document(tx.connection, issuable))
@@ -144,7 +139,6 @@ def _issuable(
 
 
 def _is_closed(meeting: Meeting, issuable: list[DossierVersion]) -> bool:
-    """Return whether any of these versions would be closed business if it were issued now."""
     closed = closed_business(meeting, every_period(meeting)).items
     return sits_in_private(meeting) or any(version.item in closed for version in issuable)
 
@@ -164,7 +158,6 @@ def _watched_state(issuable: list[DossierVersion], named: dict[int, set[str]]) -
 def _current_values(
     issuable: list[DossierVersion], named: dict[int, set[str]]
 ) -> dict[str, Collection[str]]:
-    """Return the form values that would leave recipients and offline rule unchanged."""
     people, *others = {frozenset(named[version.document]) for version in issuable}
     offline, *differing = {version.offline for version in issuable}
     to = KEEP if others else "named" if people else "all"
@@ -188,12 +181,10 @@ def _widened_values(meeting: Meeting, papers: list[FiledDocument]) -> dict[str, 
 
 
 def _addressable(meeting: Meeting) -> list[Person]:
-    """Return the people who can be recipients: members and guests."""
     return [person for person in meeting.people.values() if {*person.roles} & (MEMBERS | GUESTS)]
 
 
 def _circles(connection: Connection, request: PageRequest, meeting: Meeting) -> dict[str, Circle]:
-    """Return all delegates, the Standing Committee and each committee, as far as they attend."""
     listed = _addressable(meeting)
     delegates = {person.id for person in listed if person.mandate}
     circles = {DELEGATES: Circle(text(request.user.language, "dossiers.to_delegates"), delegates)}

@@ -1,8 +1,4 @@
-"""Lists a session's documents by agenda item, with views of what is missing or waiting.
-
-A folder holds the documents of one agenda item, and a paper is one document with its versions. A
-view is one tab of the list. A stray folder is one whose item has left the agenda.
-"""
+"""Lists a session's documents by agenda item, with views of what is missing or waiting."""
 
 from collections.abc import Callable, Collection, Iterator
 
@@ -30,7 +26,6 @@ BY_STANDING = {
 
 
 def index(request: PageRequest) -> Response:
-    """Show the view of `?view=`, narrowed by `?q=` and `?kind=`."""
     context = get_session(request)
     folders = folders_of(request.db, request, context)
     issued = [paper.issued for paper in papers_in(folders) if paper.issued]
@@ -59,7 +54,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _views(folders: list[Folder], unopened: Collection[int]) -> dict[str, list[Folder]]:
-    """Return the folders of each view by its name, each with only that view's documents."""
     return {
         "": [folder for folder in folders if folder.papers or folder.missing or folder.withheld],
         "missing": [replace(folder, papers=[]) for folder in folders if folder.missing],
@@ -77,7 +71,6 @@ def _has_status(among: Collection[VersionStatus]) -> DocumentFilter:
 
 
 def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
-    """Keep only the documents that match a search text and a kind."""
     query = parse(raw_value)
 
     def fits(folder: Folder, paper: FiledDocument) -> bool:
@@ -89,7 +82,6 @@ def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
 
 
 def _filter_folders(folders: list[Folder], test: DocumentFilter) -> Iterator[Folder]:
-    """Yield each folder with only its documents that pass a test, unless none does."""
     for folder in folders:
         if papers := [paper for paper in folder.papers if test(folder, paper)]:
             yield replace(folder, papers=papers)

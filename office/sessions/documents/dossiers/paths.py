@@ -29,23 +29,19 @@ def read_path(version: int) -> str:
 
 
 def back_path(session: int, item: str | None) -> str:
-    """Return the address of the dossier that a form came from, or else of the list."""
     return item_path(session, item) if item else list_path(session)
 
 
 def issue_path(session: int, versions: Iterable[int], item: str | None = None) -> str:
-    """Return the address of the form that issues these versions and returns to `item`."""
     query = urlencode({"versions": ",".join(map(str, versions)), "back": item or ""}, safe=",")
     return f"{list_path(session)}/issue?{query}"
 
 
 def widen_path(session: int, versions: Iterable[int], item: str | None = None) -> str:
-    """Return the address of the issue form with every delegate chosen."""
     return f"{issue_path(session, versions, item)}&widen"
 
 
 def after(path: str, did: str, count: int = 1, left: int = 0) -> str:
-    """Add the last action to an address, with how many versions it changed and left alone."""
     return f"{path}?{urlencode({'did': did, 'count': count, 'left': left})}"
 
 

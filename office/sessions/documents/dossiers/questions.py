@@ -1,8 +1,4 @@
-"""The actions that need a confirmation: returning, withdrawing and deleting a version.
-
-Returning sends a submitted or approved version back to its author. Withdrawing takes an issued one
-away from its readers. A dossier is the page of an agenda item's documents.
-"""
+"""The actions that need a confirmation: returning, withdrawing and deleting a version."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -45,7 +41,6 @@ class Confirmation(NamedTuple):
     do: Callable[[Change, PageRequest, FiledDocument, DossierVersion], list[str]]
 
     def ask(self, request: PageRequest, refusal: UserError | None = None) -> Response:
-        """Show the dialog over the version's dossier."""
         context = get_session(request)
         paper, version = self._require_state(*get_version(request.db, request, context))
         typed = {"typed": request.form, "longest": MAX_REASON_LENGTH, "refusal": refusal}
@@ -74,9 +69,6 @@ class Confirmation(NamedTuple):
     def _require_state(
         self, paper: FiledDocument, version: DossierVersion
     ) -> tuple[FiledDocument, DossierVersion]:
-        """Return both arguments, or raise UserError if the version's state does not allow the
-        action.
-        """
         if version.state not in self.states:
             raise UserError("documents.wrong_step")
         return paper, version
@@ -85,7 +77,6 @@ class Confirmation(NamedTuple):
 def _return(
     tx: Change, request: PageRequest, _: FiledDocument, version: DossierVersion
 ) -> list[str]:
-    """Send a version back to its author as a draft, with a reason, and notify them."""
     if not (reason := read_remark(request, "reason")):
         raise UserError("dossiers.return_reason_needed")
     move(tx, version.id, State.DRAFT)
@@ -101,7 +92,6 @@ def _return(
 def _withdraw(
     tx: Change, request: PageRequest, paper: FiledDocument, version: DossierVersion
 ) -> list[str]:
-    """Withdraw a version, or every issued version of its document if the form says so."""
     for other in paper.versions:
         if other.id == version.id or ("every" in request.form and other.state == State.ISSUED):
             move(tx, other.id, State.WITHDRAWN, read_remark(request, "reason"))

@@ -1,8 +1,4 @@
-"""Who takes which step, which step comes next, and which paper an item lacks.
-
-A version goes from draft to submitted, approved and issued, which releases it to its readers. An
-item is an entry of the session's agenda.
-"""
+"""Who takes which step, which step comes next, and which paper an item lacks."""
 
 from collections.abc import Collection, Mapping
 from enum import StrEnum, auto
@@ -15,8 +11,6 @@ from office.sessions.documents.rules import FILE_KINDS, Kind, State
 
 
 class VersionStatus(StrEnum):
-    """A version's status: its state, unless its pages, a return or its recipients hold it up."""
-
     WORKING = auto()
     FAILED = auto()
     RETURNED = auto()
@@ -29,8 +23,6 @@ class VersionStatus(StrEnum):
 
 
 class Act(StrEnum):
-    """What can be done to many versions at once."""
-
     SUBMIT = auto()
     APPROVE = auto()
     ISSUE = auto()
@@ -38,8 +30,6 @@ class Act(StrEnum):
 
 
 class NextAct(NamedTuple):
-    """An act, and the versions that wait for it."""
-
     act: Act
     versions: list[int]
 

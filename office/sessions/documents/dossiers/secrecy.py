@@ -2,7 +2,7 @@
 paper only.
 
 The documents of a marked agenda item are hidden from everybody, but stay stored until they are
-erased. A rendition is the PDF and the page pictures made from one uploaded file.
+erased.
 """
 
 from collections.abc import Callable, Collection
@@ -38,7 +38,6 @@ IS_ON_PORTAL: Hook[Callable[[PageRequest, int, str, Collection[int]], bool]] = H
 
 
 def ask_about_document(request: PageRequest) -> Response:
-    """Ask the user to confirm that a document is to be erased as a state secret."""
     context = get_session(request)
     paper, version = get_version(request.db, request, context)
     renditions = [other.rendition for other in paper.versions]
@@ -76,7 +75,6 @@ def ask_about_item(request: PageRequest) -> Response:
 
 
 def change_item(request: PageRequest) -> Response:
-    """Mark an item, take the mark back, or erase the documents that it hides."""
     context, item, action = get_session(request), _item(request), request.form.get("act")
 
     def work(tx: Change) -> list[int]:
@@ -103,7 +101,6 @@ def change_item(request: PageRequest) -> Response:
 def _is_on_portal(
     request: PageRequest, context: SessionContext, item: str, renditions: Collection[int]
 ) -> bool:
-    """Return whether making these a secret would take the session off the portal."""
     asked = implementations_of(IS_ON_PORTAL)
     return any(rests_on(request, context.number, item, renditions) for rests_on in asked)
 

@@ -1,7 +1,4 @@
-"""Builds an agenda item's timeline, from its first documents to its hearing and its vote.
-
-A folder holds the documents of one agenda item, and a paper is one document with its versions.
-"""
+"""Builds an agenda item's timeline, from its first documents to its hearing and its vote."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -35,7 +32,6 @@ class TimelineStep(NamedTuple):
 
 
 def timeline_of(meeting: Meeting, folder: Folder) -> list[TimelineStep]:
-    """Return an item's steps in order, or none if it is off the agenda or has no documents."""
     if folder.item is None or not folder.number or not folder.papers:
         return []
     heard = TimelineStep(
@@ -51,7 +47,6 @@ def timeline_of(meeting: Meeting, folder: Folder) -> list[TimelineStep]:
 
 
 def _paper_steps(folder: Folder, *kinds: Kind) -> Iterator[TimelineStep]:
-    """Yield a finished step for each of these kinds of document that the folder has."""
     for kind in kinds:
         if latest := [paper.latest for paper in folder.papers if paper.latest.kind == kind]:
             yield TimelineStep(
@@ -60,7 +55,6 @@ def _paper_steps(folder: Folder, *kinds: Kind) -> Iterator[TimelineStep]:
 
 
 def _issue_steps(folder: Folder) -> Iterator[TimelineStep]:
-    """Yield the steps of approving and of issuing the folder's documents."""
     latest = [paper.latest for paper in folder.papers if paper.latest.state != State.WITHDRAWN]
     issued_versions = (paper.issued for paper in folder.papers if paper.issued)
     sent = [version.issued_at for version in issued_versions if version.issued_at is not None]

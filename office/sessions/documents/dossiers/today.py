@@ -1,8 +1,4 @@
-"""Adds documents to the Today page ("Việc hôm nay"): those that wait, and those not yet read.
-
-A view is a tab of the session's document list, such as "submitted". A stray document's item has
-left the agenda. A partial one was released, but not to all the delegates who need it.
-"""
+"""Adds documents to the Today page ("Việc hôm nay"): those that wait, and those not yet read."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -41,9 +37,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
-    """Yield a session's todos: one for each view with waiting documents, and one for
-    unopened ones.
-    """
     folders = folders_of(request.db, request, context)
     unopened = list(_unopened_todo(request, context, folders))
     counts = _counts(request, context) | _count_partial(folders)
@@ -71,7 +64,6 @@ def count(request: PageRequest) -> int:
 
 
 def _is_concerned(context: SessionContext) -> bool:
-    """Return whether the user organizes or approves in a session that has not closed."""
     unfinished = context.meeting.session.stage is not Stage.CLOSED
     return unfinished and bool(context.roles & (KEEPERS | APPROVERS))
 
@@ -95,7 +87,6 @@ def _counts(request: PageRequest, context: SessionContext) -> dict[str, int]:
 
 
 def _count_partial(folders: list[Folder]) -> dict[str, int]:
-    """Return `{"partial": count}` if any released document leaves delegates out, else `{}`."""
     partial = partly_sent(papers_in(folders))
     return {"partial": len(partial)} if partial else {}
 

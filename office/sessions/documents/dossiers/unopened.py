@@ -54,7 +54,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def remind(request: PageRequest) -> Response:
-    """Send the reminder by e-mail, or show the page again with the reason why it was refused."""
     context = get_session(request)
     try:
         count = run_idempotent(request, lambda tx: _remind(tx, request, context))
@@ -123,5 +122,4 @@ def _reachable_by_mail(
 
 
 def _last_reminded_at(connection: Connection, version: DossierVersion) -> int:
-    """Return the time of the latest reminder about a version, or 0 if there was none."""
     return connection.scalar(select(func.max(reminders.c.at)).filter_by(version=version.id)) or 0

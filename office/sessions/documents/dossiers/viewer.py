@@ -1,7 +1,4 @@
-"""Shows a version in the office, one page at a time, with boxes around the searched words.
-
-A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Shows a version in the office, one page at a time, with boxes around the searched words."""
 
 from itertools import groupby
 
@@ -115,7 +112,6 @@ def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:
-    """Return the numbers of the pages that have every phrase of a query."""
     if not query.phrases:
         return []
     indexed = select(pages.c.number).join(page_terms, page_terms.c.id == pages.c.id)
@@ -125,7 +121,6 @@ def _pages_with(connection: Connection, rendition: int, query: Query) -> list[in
 
 
 def _boxes(query: Query, page: RenditionPage | None) -> list[Word]:
-    """Return one box for each run of sought words on a line."""
     if page is None or not query.words:
         return []
 
@@ -138,6 +133,5 @@ def _boxes(query: Query, page: RenditionPage | None) -> list[Word]:
 
 
 def _widen_over(words: list[Word]) -> Word:
-    """Return the first word with its box widened over all the words."""
     left, right = min(word.x for word in words), max(word.x + word.width for word in words)
     return words[0]._replace(x=left, width=right - left)

@@ -1,7 +1,4 @@
-"""Warns whoever issues a draft that the council is voting on, or has voted on.
-
-To issue a version is to release it to its readers.
-"""
+"""Warns whoever issues a draft that the council is voting on, or has voted on."""
 
 from collections.abc import Iterable
 from typing import NamedTuple
@@ -29,7 +26,6 @@ class VoteWarning(NamedTuple):
 
 
 def vote_warnings(meeting: Meeting, versions: Iterable[DossierVersion]) -> list[VoteWarning]:
-    """Return a warning for each unissued draft or annex that a vote concerns."""
     fresh = (
         version for version in versions if version.state != State.ISSUED and version.kind in KINDS
     )
@@ -37,7 +33,6 @@ def vote_warnings(meeting: Meeting, versions: Iterable[DossierVersion]) -> list[
 
 
 def _warning(meeting: Meeting, version: DossierVersion) -> VoteWarning | None:
-    """Return a warning about the latest vote that concerns a version, if there is one."""
     for vote in reversed(meeting.votes.values()):
         # Only votes that still stand count.
         if vote.stage is VoteStage.ANNULLED or put_by(meeting, vote):

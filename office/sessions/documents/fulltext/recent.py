@@ -18,8 +18,6 @@ COMMON_SHARE = 0.4
 
 
 class RecentPages(Struct, frozen=True):
-    """The ids of the newest pages, and the terms of some of them."""
-
     ids: tuple[int, int]
     sample: list[str]
 

@@ -1,7 +1,4 @@
 """The filters and hits of a search in documents. Its pages are in `office.decisions.library.search`.
-
-A place is a matching page. It is close if it fits the search well. A scope is the current session,
-the council's term of office, or all sessions.
 """
 
 from collections.abc import Iterator
@@ -34,7 +31,6 @@ MOST_BODIES = 200
 
 
 def wider_search(request: PageRequest, allowed: ColumnElement[bool]) -> dict[str, object] | None:
-    """Return the name, address and count of the first wider search that has a close hit."""
     query = parse(clean_query(request.query["q"]))
     with request.site.office.connect() as connection:
         for name, asked in _widenings(request.query):
@@ -47,7 +43,6 @@ def wider_search(request: PageRequest, allowed: ColumnElement[bool]) -> dict[str
 
 
 def _widenings(asked: dict[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield the search without its filters, then in the term, then in all sessions."""
     scope = asked["scope"] if asked.get("scope") in SCOPES else SCOPES[0]
     if any(asked.get(name) for name in NARROWING):
         yield (
@@ -59,7 +54,6 @@ def _widenings(asked: dict[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
 
 
 def everywhere(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """Return the hits in all sessions, and whether there may be more."""
     with request.site.office.connect() as connection:
         search_results = find(connection, query, findable(reader_of(request)), Filters())
     hits = [hit_of(request.user.language, query.text, place) for place in search_results.places]
@@ -67,7 +61,6 @@ def everywhere(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 
 
 def hit_of(language: str, raw_value: str, place: PageMatch) -> Hit:
-    """Turn a matching page into a hit of the office's search."""
     path, page = path_of(raw_value, place), text(language, "fulltext.page", page=place.page)
     status = text(language, "documents.state_withdrawn") if place.withdrawn else ""
     return Hit(
@@ -76,7 +69,6 @@ def hit_of(language: str, raw_value: str, place: PageMatch) -> Hit:
 
 
 def path_of(raw_value: str, place: PageMatch) -> str:
-    """Return the address of a matching page in the office, with the words to mark there."""
     query = urlencode({"page": place.page, "q": raw_value})
     return f"{VERSIONS}/{place.version}?{query}"
 
@@ -116,7 +108,6 @@ def _sessions(request: PageRequest, scope: str) -> tuple[int, ...] | None:
 def filter_choices(
     request: PageRequest, allowed: ColumnElement[bool]
 ) -> dict[str, list[tuple[str, str]]]:
-    """Return the values and labels that each filter of the search form offers."""
     query = select(documents.c.body).select_from(SHELF).where(allowed, documents.c.body != "")
     bodies = request.db.scalars(query.distinct().limit(MOST_BODIES)).all()
     t, context = partial(text, request.user.language), get_next_session(request)

@@ -1,8 +1,6 @@
 """Searches documents for the office, the tablets and the command line, on both databases.
 
-A document's facts are its title, number and author. A place is a matching page, and terms are the
-words under which a page is indexed. `SHELF` joins each version to its document and to its
-rendition, the pages made from its file. `span` limits the search to a range of page ids.
+`span` limits the search to a range of page ids.
 """
 
 from collections.abc import Iterator
@@ -57,7 +55,6 @@ class Filters(Struct, frozen=True, kw_only=True):
     last_day: date | None = None
 
     def condition(self) -> ColumnElement[bool]:
-        """Return it as a condition on `documents`."""
         column = documents.c
         parts = [column[name] == getattr(self, name) for name in _NAMED if getattr(self, name)]
         parts += [column.session.in_(self.sessions)] if self.sessions is not None else []
@@ -70,8 +67,6 @@ _NAMED = ("item", "kind", "body")
 
 
 class PageMatch(Struct, frozen=True, kw_only=True):
-    """A page that matches a query, or the first page of a document whose facts match it."""
-
     version: int
     document: int
     session: int
@@ -88,15 +83,11 @@ class PageMatch(Struct, frozen=True, kw_only=True):
 
 
 class SearchResults(Struct, frozen=True):
-    """The closest places first; `capped` if there may be more."""
-
     places: list[PageMatch]
     capped: bool
 
 
 class _Match(Record, frozen=True):
-    """A matching version with its document's facts: the columns of `_FACTS`."""
-
     version: int
     document: int
     session: int
@@ -136,7 +127,6 @@ def find(
 
 
 def _with_withdrawals(connection: Connection, places: list[PageMatch]) -> list[PageMatch]:
-    """Mark the matches whose versions are withdrawn."""
     if not places:
         return places
     found = versions.c.id.in_({place.version for place in places})
@@ -172,14 +162,12 @@ def _in_pages(
 
 
 def index_facts(connection: Connection, id: object) -> None:
-    """Update the search terms of a document's title and facts."""
     document = find_document(connection, id)
     terms = terms_of(document.title, _facts_text(document)) if document else None
     store_terms(connection, documents, id, terms)
 
 
 def index_page(connection: Connection, id: object) -> None:
-    """Update the search terms of a page, or remove them if it is gone."""
     connection.execute(page_terms.delete().filter_by(id=id))
     page = connection.execute(select(pages.c.rendition, pages.c.text).filter_by(id=id)).first()
     if page and page.text:
@@ -189,7 +177,6 @@ def index_page(connection: Connection, id: object) -> None:
 
 @cache
 def _replaced() -> ColumnElement[bool]:
-    """Return the condition that a version has a later one that is issued."""
     later = versions.alias()
     newer = later.c.document == versions.c.document, later.c.number > versions.c.number
     return exists().where(*newer, later.c.state == State.ISSUED).correlate_except(later)
@@ -210,7 +197,6 @@ def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
 def _by_facts(
     connection: Connection, query: Query, current: ColumnElement[bool]
 ) -> list[PageMatch]:
-    """Return the documents whose title, number or author matches, the closest first."""
     if len(query.words) > KEYWORDS:  # hardly any title has all of them, so one look saves four
         any_row = select_matches(connection, query, query.words, ROW_INDEX).limit(1)
         if connection.scalar(any_row.add_columns(search_terms.c.id)) is None:
@@ -237,7 +223,6 @@ def _by_facts(
 def _by_text(
     connection: Connection, query: Query, current: ColumnElement[bool], index: TermIndex
 ) -> list[PageMatch]:
-    """Return the pages that have a query's words, each with its best paragraph."""
     result: dict[int, _Match] = {}
     for more in _page_searches(connection, query, current, index):
         _add_matches(connection, _Match, result, more, more.selected_columns.id, MOST_PAGES)
@@ -255,7 +240,6 @@ def _by_text(
 def _by_question(
     connection: Connection, question: Question, current: ColumnElement[bool], index: TermIndex
 ) -> list[PageMatch]:
-    """Rank the pages that have some of a sentence's words."""
     query = _join_versions(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
     rows = VisibleRows(connection, query, index)
     ids, scorer = find_candidates(
@@ -284,7 +268,6 @@ def _by_question(
 
 
 def _join_versions(current: ColumnElement[bool], rows: Select[Any]) -> Select[Any]:
-    """Join a query on page terms to the versions that meet a condition."""
     rows = rows.join_from(page_terms, versions, page_terms.c.rendition == versions.c.rendition)
     return rows.join_from(versions, documents).join_from(versions, renditions).where(current)
 
@@ -329,7 +312,6 @@ def _in_reading_order(places: list[PageMatch]) -> list[PageMatch]:
 
 
 def _load_texts(connection: Connection, ids: list[int]) -> dict[int, _PageText]:
-    """Return the texts of some indexed pages, by their ids."""
     query = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(ids))
     return {page.id: page for page in fetch_all(connection, _PageText, query)}
 
@@ -340,5 +322,4 @@ def _page_match(match: _Match, page: int, text: str) -> PageMatch:
 
 
 def _facts_text(document: Document | _Match) -> str:
-    """Return the text that is indexed and shown beside a document's title: number and author."""
     return joined(document.number, document.body)

@@ -1,7 +1,6 @@
 """Carries out the clerk's decision about one uploaded file, such as filing or erasing it.
 
-A form that is sent twice has no second effect. An arrival is a file that was handed in for a
-session. Its stage says how far it has got.
+A form that is sent twice has no second effect.
 """
 
 from typing import Any
@@ -45,11 +44,10 @@ LONGEST_REASON = 500
 
 
 class _InvalidForm(Exception):
-    """Raised when a form is invalid. Its fields show what is wrong."""
+    """Raised when a form is invalid."""
 
 
 def decide(request: PageRequest) -> Response:
-    """Run the action of the pressed button on a file, and go on to the next file."""
     context, name = get_session(request), request.form.get("act", "accept")
     if name not in _ACTS:
         raise NotFound
@@ -88,7 +86,6 @@ def read_scans(request: PageRequest) -> Response:
 
 
 def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> None:
-    """File it as a new document or as a new version, or set it aside, as the form says."""
     way = request.form.get("way")
     if way == Way.ASIDE:
         _set_aside(request, context, file)
@@ -131,7 +128,6 @@ def _set_aside(request: PageRequest, _: SessionContext, file: Arrival) -> None:
 
 
 def _restore(request: PageRequest, _: SessionContext, file: Arrival) -> None:
-    """Bring a file that was set aside back to review."""
     _move(request, file, Stage.REVIEW)
 
 
@@ -151,7 +147,6 @@ def _move(request: PageRequest, file: Arrival, stage: Stage, **values: object) -
 
 
 def _retry(request: PageRequest, _: SessionContext, file: Arrival) -> None:
-    """Make a failed file's pages again, with the password from the form."""
     settings, password = request.site.auth.settings, request.form.get("password", "")
     with write(request.site.office) as connection:
         render_again(connection, settings, file.rendition_id, request.session.person, password)
@@ -159,7 +154,6 @@ def _retry(request: PageRequest, _: SessionContext, file: Arrival) -> None:
 
 
 def _erase(request: PageRequest, _: SessionContext, file: Arrival) -> None:
-    """Erase the file and its pages as a state secret."""
     erase(request.site.office, request.site.auth.settings, file.rendition_id, request.acting_user)
 
 

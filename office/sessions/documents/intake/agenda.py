@@ -1,7 +1,6 @@
 """A session's agenda in the form needed to guess which item an uploaded file belongs to.
 
-A point is an agenda item with its number and title. The web process stores the points, because the
-background worker has no live session.
+The web process stores the points, because the background worker has no live session.
 """
 
 from sqlalchemy import Connection, Engine, select
@@ -14,7 +13,6 @@ from office.sessions.documents.intake.tables import agendas
 
 
 def points_of(meeting: Meeting) -> list[Point]:
-    """Return the items that papers can be filed under."""
     items = enumerate(map(meeting.items.__getitem__, meeting.agenda), 1)
     kept = ((number, item) for number, item in items if item.stage is not ItemStage.DROPPED)
     return [Point(item.id, number, item.title, item.kind) for number, item in kept]

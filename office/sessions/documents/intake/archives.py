@@ -46,12 +46,10 @@ class Piece(NamedTuple):
 
 
 def is_junk(path: str) -> bool:
-    """Return whether a path is a helper file of an operating system or word processor."""
     return bool(re.search(JUNK, path, re.IGNORECASE))
 
 
 def size_refusal(settings: Settings, size: int) -> UserError | None:
-    """Return the error for a file that is empty or too large, or None."""
     if size > settings.file_limit_mb << 20:
         return UserError("files.too_large", limit=settings.file_limit_mb)
     return None if size else UserError("files.empty")
@@ -85,7 +83,6 @@ class Unpacker:
             yield whole
 
     def _attachments(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
-        """Yield the documents attached to an e-mail, each unpacked in turn."""
         try:
             attached = attached_documents(content, whole.size)
         except UserError as unreadable:
@@ -107,7 +104,6 @@ class Unpacker:
                 yield from self.pieces(Piece(*where, len(data), inner), depth + 1)
 
     def _unzip(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
-        """Yield the files of a ZIP, each unpacked in turn."""
         with ZipFile(content) as archive:
             named = ((_name_of(member), member) for member in archive.infolist())
             members = [
@@ -138,7 +134,6 @@ class Unpacker:
         return None if count else UserError("intake.empty_archive")
 
     def _member_refusal(self, member: ZipInfo) -> UserError | None:
-        """Return the error for a packed file that cannot be extracted, or None."""
         if member.flag_bits & _ENCRYPTED:
             return UserError("intake.locked_archive")
         if error := size_refusal(self._settings, member.file_size):
@@ -162,7 +157,6 @@ class Unpacker:
 
 
 def _name_of(member: ZipInfo) -> str:
-    """Return the decoded path of a packed file, with forward slashes."""
     name = member.orig_filename
     if not member.flag_bits & _UTF8:
         name = _unicode_path(member.extra) or decode_name(name.encode("cp437"))

@@ -1,9 +1,4 @@
-"""Files an uploaded document by itself if all guesses about it are sure.
-
-Other files go to the clerk's review. This decision is called sorting. It waits for the file's
-rendition, the pages made from it. A twin is another file of the session with the same text, or with
-another draft of it.
-"""
+"""Files an uploaded document by itself if all guesses about it are sure."""
 
 from msgspec import to_builtins
 from sqlalchemy import Connection, Engine, func, select
@@ -42,7 +37,6 @@ _READING = STAGE.in_([Stage.READING])
 
 
 def queue_sorting(connection: Connection) -> None:
-    """Queue the sorting job right behind the rendition that was just queued."""
     enqueue(connection, SORT, at=AFTER_OTHERS)
 
 
@@ -54,7 +48,6 @@ def needs_sorting(connection: Connection) -> bool:
 
 
 def queue_sorting_if_needed(connection: Connection) -> None:
-    """Queue the sorting job for a little later, if `needs_sorting`."""
     if needs_sorting(connection):
         enqueue(connection, SORT, at=queue_time(connection) + AGAIN)
 
@@ -74,7 +67,6 @@ def _sort_all(job: Job) -> None:
 
 
 def _sort(office: Engine, file: Arrival) -> None:
-    """File one file as a document, or send it to review if anything is in doubt."""
     with office.connect() as connection:
         seen = _count_sorted(connection, file.session)
         proposal = propose(connection, file, stored_agenda(connection, file.session))
@@ -92,7 +84,6 @@ def _sort(office: Engine, file: Arrival) -> None:
 
 
 def _count_sorted(connection: Connection, session: int) -> int:
-    """Count a session's files that have been filed or sent to review."""
     done = arrivals.c.stage.in_([Stage.REVIEW, Stage.FILED])
     return connection.execute(select(func.count()).where(of_session(session), done)).scalar_one()
 

@@ -1,8 +1,4 @@
-"""Looks among a session's files for the same text, or an earlier draft of it.
-
-Such a file is called a twin. A rendition is the PDF and the page pictures made from one uploaded
-file.
-"""
+"""Looks among a session's files for the same text, or an earlier draft of it."""
 
 from pathlib import PurePath
 
@@ -41,7 +37,6 @@ class Twin(Struct, frozen=True):
 
 
 def heading_of(connection: Connection, rendition: int, name: str) -> Heading:
-    """Guess a document's facts from its first page and its file name."""
     first = select(pages.c.paragraphs).filter_by(rendition=rendition, number=1)
     return read_heading(lines_of(connection.scalar(first) or ()), name)
 
@@ -131,7 +126,6 @@ def _may_revise(first: Heading, other: Heading) -> bool:
 
 
 def _text(connection: Connection, rendition: int) -> str:
-    """Return the text of a rendition's first `COMPARED_PAGES` pages."""
     query = select(pages.c.text).filter_by(rendition=rendition).order_by(pages.c.number)
     return "\n".join(filter(None, connection.scalars(query.limit(COMPARED_PAGES))))
 

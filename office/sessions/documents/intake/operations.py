@@ -1,9 +1,4 @@
-"""Takes in a file, or each file of a ZIP or e-mail, exactly once. The container is never kept.
-
-A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
-To admit it is to record it as a row of `arrivals`. A rendition is the PDF and the page pictures
-made from one uploaded file.
-"""
+"""Takes in a file, or each file of a ZIP or e-mail, exactly once. The container is never kept."""
 
 from collections.abc import Callable
 
@@ -89,7 +84,6 @@ def admit(connection: Connection, delivery: Delivery, piece: Piece, digest: str 
 
 
 def _is_taken(connection: Connection, piece: Piece) -> bool:
-    """Return whether this file of this upload has already been recorded."""
     return bool(connection.scalar(select(arrivals.c.id).filter_by(origin=piece.place)))
 
 

@@ -1,9 +1,4 @@
-"""Proposes what to do with an uploaded file that has been read, and files it.
-
-Its heading is the kind, number, date, title and author guessed from its first page. An offer is an
-agenda item that it may belong to. A twin is another file of the session with the same text, or with
-another draft of it. A doubt is a reason why a clerk must look at it.
-"""
+"""Proposes what to do with an uploaded file that has been read, and files it."""
 
 from collections.abc import Sequence
 from enum import StrEnum, auto
@@ -49,25 +44,21 @@ class Proposal(Struct, frozen=True, kw_only=True):
     way: Way
 
     def facts(self, session: int, item: str) -> Facts:
-        """Return the guessed facts, for a document under this session and item."""
         read = ("kind", "number", "day", "title", "body")
         values = {name: getattr(self.heading, name).value for name in read}
         return Facts(session=session, item=item, **values)
 
     @property
     def item(self) -> str | None:
-        """The item, if it is sure."""
         return self.offers[0].item if self.offers and self.offers[0].sure else None
 
     @property
     def reason(self) -> str:
-        """The catalogue key of the default reason for a new version."""
         same = self.twin and self.twin.likeness is Likeness.SAME
         return "intake.reason_same" if same else "intake.reason_revised"
 
 
 def propose(connection: Connection, file: Arrival, agenda: Sequence[Point]) -> Proposal:
-    """Guess a file's facts, item and twin from its first page and the session's documents."""
     heading = heading_of(connection, file.rendition_id, file.name)
     numbered = select(documents.c.number, documents.c.item).filter_by(session=file.session)
     numbers = dict(connection.execute(numbered).all())

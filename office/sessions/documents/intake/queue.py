@@ -1,8 +1,4 @@
-"""Loads the files that were handed in for a session, by their stage.
-
-Such a file is called an arrival, and its stage says how far it has got, from being read to being
-filed. A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Loads the files that were handed in for a session, by their stage."""
 
 from collections import Counter
 from typing import Any
@@ -43,7 +39,6 @@ class Arrival(IntakeFile, frozen=True):
 
     @property
     def rendition_id(self) -> int:
-        """The rendition of a file that was not refused."""
         assert self.rendition is not None  # only a refused file has none
         return self.rendition
 
@@ -59,12 +54,10 @@ class PendingUpload(Record, frozen=True):
 
 
 def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
-    """Return the condition that a file belongs to a session and is in one of these stages."""
     return (arrivals.c.session == session) & STAGE.in_(stages)
 
 
 def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
-    """Return the files that meet a condition, oldest first, with what their renditions say."""
     columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
     name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
     result = renditions.c["pages", "remarks", "source", "pdf"]
@@ -73,17 +66,14 @@ def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
 
 
 def list_arrivals(connection: Connection, condition: ColumnElement[bool]) -> list[Arrival]:
-    """Return the files that meet a condition on `WITH_RENDITION`, oldest first."""
     return fetch_all(connection, Arrival, select_arrivals(condition))
 
 
 def find_arrival(connection: Connection, condition: ColumnElement[bool]) -> Arrival | None:
-    """Return the oldest file that meets a condition on `WITH_RENDITION`."""
     return fetch_first(connection, Arrival, select_arrivals(condition).limit(1))
 
 
 def count_by_stage(connection: Connection, session: int) -> Counter[str]:
-    """Return how many files are in each stage."""
     return Counter(
         connection.scalars(select(STAGE).select_from(WITH_RENDITION).where(of_session(session)))
     )
@@ -94,7 +84,6 @@ def of_session(session: int) -> ColumnElement[bool]:
 
 
 def retained_renditions(session: int) -> Select[Any]:
-    """Select the renditions of a session's files that are in review, filed or set aside."""
     condition = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
     return select(arrivals.c.rendition).select_from(WITH_RENDITION).where(condition).correlate(None)
 
@@ -108,7 +97,6 @@ def active_versions(session: int) -> Select[Any]:
 
 
 def why_of(file: Arrival) -> Remark:
-    """Return why a file was refused, failed or was erased, or what is doubtful about it."""
     reason = file.why
     if file.stage in (Stage.FAILED, Stage.ERASED):
         assert file.remarks  # failing and erasing both store their reason
@@ -121,7 +109,6 @@ def intake_path(session: object) -> str:
 
 
 def arriving_uploads(connection: Connection, session: int) -> list[PendingUpload]:
-    """Return the uploads that are whole and wait for the worker."""
     whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
     here = uploads.c.page == f"{intake_path(session)}/uploads"
     return fetch_all(

@@ -1,9 +1,5 @@
 """Builds the page on which a clerk reviews one file: its first page, the guesses and
 the choices.
-
-An offer is an agenda item that the file may belong to. A way is what becomes of it: a new document,
-a new version, or set aside. A twin is another file of the session with the same text, or with
-another draft of it.
 """
 
 from msgspec import structs
@@ -33,7 +29,6 @@ class FactsForm(Form):
 
 
 def review_of(request: PageRequest, context: SessionContext, file: Arrival) -> dict[str, object]:
-    """Return the values of `review.html`; after a refused form, with what was typed."""
     points = points_of(known_session(request, context).meeting)
     proposal = propose(request.db, file, points)
     guessed = structs.asdict(proposal.facts(context.number, ""))

@@ -2,9 +2,6 @@
 
 A file's name is stored only in its rendition, which an erasure empties. Its facts are guessed again
 whenever it is shown.
-
-A rendition is the PDF and the page pictures made from one uploaded file. A twin is another file of
-the session with the same text, or with another draft of it.
 """
 
 from enum import StrEnum, auto
@@ -54,8 +51,6 @@ arrivals = Table(
 
 
 class IntakeFile(Record, frozen=True):
-    """A file that was handed in for a session."""
-
     stored_in = arrivals
 
     id: int

@@ -1,8 +1,7 @@
 """Imports a session's documents from this machine's disk, for the command line.
 
 Nobody is asked: the guessed title, kind and agenda item are used, unless the file may be a state
-secret. A rendition is the PDF and the page pictures made from one uploaded file. To issue a version
-is to release it to its readers.
+secret.
 """
 
 import os
@@ -79,7 +78,6 @@ def files_under(paths: Iterable[Path]) -> list[tuple[Path, str]]:
 
 
 def _format_path(path: Path) -> str:
-    """Return a path for display, decoding names in old Vietnamese encodings."""
     return "/".join(decode_name(os.fsencode(part)) for part in path.parts)
 
 
@@ -123,7 +121,6 @@ class UnattendedImport:
         return read, total
 
     def page_progress(self) -> tuple[int, int]:
-        """Return how many pages have been read, and how many the files opened so far have."""
         ours = renditions.c.id.in_(select(arrivals.c.rendition).where(self._of_this_run))
         working = select(renditions.c.id).where(ours, renditions.c.state == "working")
         with self._office.connect() as connection:
@@ -167,7 +164,6 @@ class UnattendedImport:
                     issue(tx, version)
 
     def results(self, language: str) -> Iterator[Result]:
-        """Yield what became of each file of this run."""
         with self._office.connect() as connection:
             active = fetch_all(connection, VersionDetails, active_versions(self._delivery.session))
             filed: dict[int | None, VersionDetails] = {
@@ -190,13 +186,11 @@ class UnattendedImport:
                 yield _unfiled_result(row, language)
 
     def _files_in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
-        """Return the files in these stages whose rendition this run made or met again."""
         wanted = in_stage(self._delivery.session, *stages) & self._followed
         return list_arrivals(connection, wanted)
 
 
 def _unfiled_result(file: Arrival, language: str) -> Result:
-    """Return the result for a file that was not filed, with the reason."""
     reason = why_of(file)
     message = text(language, reason.key, **reason.values)
     if file.stage in (Stage.REVIEW, Stage.ASIDE):
@@ -209,7 +203,6 @@ def _unfiled_result(file: Arrival, language: str) -> Result:
 def _filed_result(
     file: Arrival, version: VersionDetails, number: int | None, language: str
 ) -> Result:
-    """Return the result for a filed file: its kind, agenda item `number`, state and warnings."""
     doubt = text(language, why_of(file).key)
     parts = [
         text(language, f"documents.kind_{version.kind}"),

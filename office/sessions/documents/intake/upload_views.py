@@ -1,7 +1,4 @@
-"""Begins an upload, once its sender has declared that it holds no state secret.
-
-A delivery says who sends the files, and for which session, agenda item or document.
-"""
+"""Begins an upload, once its sender has declared that it holds no state secret."""
 
 import secrets
 
@@ -32,7 +29,6 @@ STALLED = 20 * SECOND
 
 
 def begin(request: PageRequest) -> Response:
-    """Start an upload, and respond with the address to send it to or with the refusal."""
     try:
         delivery = _delivery(request, get_session(request))
         _refuse_by_size(request, delivery)
@@ -50,7 +46,6 @@ def document_in(request: PageRequest, session: int, document: int | None) -> Ver
 
 
 def stalled(request: PageRequest, session: int) -> list[PendingUpload]:
-    """Return the visitor's uploads that have stopped half-way."""
     unfinished = {
         "owner": request.session.person,
         "page": f"{intake_path(session)}/uploads",

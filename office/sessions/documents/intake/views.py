@@ -1,8 +1,4 @@
-"""The intake page, which lists the files that were uploaded for a session.
-
-An arrival is a file that was handed in for a session. Its stage says how far it has got. A view is
-a tab of the page, which lists the files in some stages.
-"""
+"""The intake page, which lists the files that were uploaded for a session."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -95,7 +91,6 @@ def render_view(
 
 
 def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
-    """Return the template values about all files: the count of each view, and the view to open."""
     stages = count_by_stage(request.db, session)
     stalled = upload_views.stalled(request, session)
     arriving = arriving_uploads(request.db, session)
@@ -119,7 +114,6 @@ def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
 def _shared_values(
     request: PageRequest, context: SessionContext, query: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Return the template values that every view needs."""
     path, revised = intake_path(context.number), parse_id(query.get("document", ""))
     return _overview(request, context.number, query.get("view", "")) | {
         "held": context,
@@ -137,7 +131,6 @@ def _shared_values(
 
 
 def _current(files: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | None:
-    """Return the file that the query names or the next after it, or else the first."""
     wanted, revised = parse_id(query.get("file", "")), parse_id(query.get("document", ""))
     onward = (
         file for file in files if file.id >= wanted and (file.document == revised or not revised)
@@ -151,7 +144,6 @@ def _details(
     view: str,
     current: Arrival | None,
 ) -> dict[str, object]:
-    """Return the further template values of one view."""
     if view == "review" and current:
         return review_of(request, context, current)
     if view == "reading":
@@ -169,7 +161,6 @@ def _details(
 
 
 def get_arrival(request: PageRequest, context: SessionContext, *stages: Stage) -> Arrival:
-    """Return the file in the address, if it is this session's and in one of these stages."""
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
     if file := find_arrival(request.db, wanted):
         return file
@@ -191,7 +182,6 @@ def picture(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
-    """Send the PDF of a file in review."""
     context = get_session(request)
     file = get_arrival(request, context, Stage.REVIEW)
     assert file.pdf is not None  # a file reaches review only with a ready rendition
@@ -215,13 +205,11 @@ def _failure_line(language: str, file: Arrival) -> str:
 
 
 def waiting(request: PageRequest) -> int:
-    """Return how many files wait for a person in the session that is looked at."""
     session = parse_id(request.path.get("session", "")) or next_session(request) or 0
     return sum(_count_waiting(request, session))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one line for all that waits in the current session."""
     session, language = next_session(request) or 0, request.user.language
     review, failed = _count_waiting(request, session)
     failures = text(language, "intake.today_failed", count=failed) if failed else ""
@@ -236,6 +224,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _count_waiting(request: PageRequest, session: int) -> tuple[int, int]:
-    """Return how many files of a session are in review, and how many are in trouble."""
     stages = count_by_stage(request.db, session)
     return stages[Stage.REVIEW], sum(stages[stage] for stage in TROUBLE)

@@ -1,7 +1,4 @@
-"""Exports a person's own notes as a Word file, for one document or for all sessions.
-
-Notes are stored sealed, that is encrypted. Ink is what the person drew on a page.
-"""
+"""Exports a person's own notes as a Word file, for one document or for all sessions."""
 
 from itertools import groupby
 
@@ -52,7 +49,6 @@ class _SealedNote(Record, frozen=True):
 
 @json_errors
 def export(request: PageRequest) -> Response:
-    """Download the user's notes as a DOCX: all of them, or those on `?document=`."""
     notebook = Notebook(request.site.auth.key, reader_of(request))
     facts = documents.c.title, *versions.c["number", "state"]
     query = notebook.shown(notes.c.version, notes.c.sealed, *facts)
@@ -84,7 +80,6 @@ def _chapter(
     group: list[_SealedNote],
     max_pictures: int,
 ) -> Chapter:
-    """Unseal the notes on one version, and load the pictures of the pages that have ink."""
     saved = [plain for note in group if (plain := notebook.unseal(note.sealed))]
     marks = (json.decode(plain, type=_SavedMark).note for plain in saved)
     inked = sorted({mark.page for mark in marks if mark.kind == "ink"})[:max_pictures]
@@ -99,7 +94,6 @@ def _chapter(
 
 
 def _heading(language: str, note: _SealedNote) -> str:
-    """Return the heading for the notes on one version, or for the speeches."""
     if note.version is None:
         return text(language, "notes.speeches")
     key = "notes.of_withdrawn" if note.state == State.WITHDRAWN else "notes.of_version"

@@ -1,8 +1,6 @@
 """Reads and writes one person's private notes on documents.
 
-Notes are sealed, that is encrypted, with a key derived for that person from the installation's. A
-revision is a number that rises with each save, by which a tablet finds what it lacks. A speech is a
-note that belongs to no document.
+Notes are sealed, that is encrypted, with a key derived for that person from the installation's.
 """
 
 import secrets
@@ -39,7 +37,6 @@ class Notebook:
         ]
 
     def shown(self, *columns: Any) -> Select[*tuple[Any, ...]]:
-        """Select from the person's notes, without those that are withheld just now."""
         allowed = notes.c.version.is_(None) | not_withheld(self.reader)
         return select(*columns).select_from(WITH_FACTS).where(self._own, allowed)
 
@@ -85,11 +82,9 @@ class Notebook:
         connection.execute(notes.update().where(self._own).values(marked))
 
     def unlock(self, connection: Connection, mark: str) -> None:
-        """Bring back the notes that were locked."""
         self._adopt(connection, self, notes.c.owner.in_([mark + owner for owner in self._owners]))
 
     def take_over(self, connection: Connection, other: Notebook) -> None:
-        """Move another notebook's notes into this one."""
         self._adopt(connection, other, other._own)
 
     def _adopt(self, connection: Connection, writer: Notebook, which: ColumnElement[bool]) -> None:
@@ -133,7 +128,6 @@ class Notebook:
     def _check_room(
         self, connection: Connection, session: int | None, added_notes: int, added_bytes: int
     ) -> None:
-        """Refuse an edit that would exceed the person's limits in a session."""
         if added_notes <= 0 and added_bytes <= 0:
             return
         used = select(func.count(), func.sum(func.length(notes.c.sealed))).select_from(WITH_FACTS)

@@ -36,11 +36,9 @@ def outcome(saved: Saved | None, edit: Edit) -> dict[str, Saved | None]:
 
 
 def _apply_edit(edit: Edit, note: Note, steps: dict[str, int]) -> Saved:
-    """Return the note to save, with the edit's step recorded for its writer."""
     others = [(writer, step) for writer, step in steps.items() if writer != edit.writer]
     return Saved(edit.id, edit.stamp, dict([*others, (edit.writer, edit.step)][-WRITERS:]), note)
 
 
 def _includes(new: Note, old: Note) -> bool:
-    """Return whether the new note has all the text and strokes of the old one."""
     return old.text in new.text and all(stroke in new.strokes for stroke in old.strokes)

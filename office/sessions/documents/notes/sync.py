@@ -1,7 +1,4 @@
-"""Synchronizes notes with a tablet: it sends its edits, and gets the notes that it lacks.
-
-A revision is a number that rises with each save. Notes are stored sealed, that is encrypted.
-"""
+"""Synchronizes notes with a tablet: it sends its edits, and gets the notes that it lacks."""
 
 from typing import Annotated
 
@@ -55,7 +52,6 @@ def sync(request: PageRequest) -> Response:
 
 
 def _save(connection: Connection, notebook: Notebook, edit: Raw, revision: int) -> UserError | None:
-    """Save one edit and return its error, if any: a bad edit must not hold up the others."""
     try:
         notebook.save(connection, json.decode(edit, type=Edit), revision)
     except DecodeError:
@@ -89,7 +85,6 @@ def _version_updates(
 def _notes_after(
     connection: Connection, notebook: Notebook, version: int | None, known: int
 ) -> list[dict[str, object]]:
-    """Return a version's unsealed notes with a revision above `known`."""
     rows = notebook.shown(notes.c.revision, notes.c.sealed)
     result = connection.execute(rows.where(notes.c.version == version, notes.c.revision > known))
     opened = ((revision, notebook.unseal(sealed)) for revision, sealed in result)

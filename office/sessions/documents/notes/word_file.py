@@ -18,8 +18,6 @@ MM = {"width": 210, "height": 297, "margin": 20, "ink": 150}
 
 
 class Chapter(Struct, frozen=True):
-    """The notes on one version, each the JSON of a `Saved`, and pictures of pages by number."""
-
     heading: str
     saved: list[bytes]
     pictures: dict[int, bytes]
@@ -46,7 +44,6 @@ def notes_as_docx(words: dict[str, str], chapters: list[Chapter]) -> bytes:
 
 
 def _new_document(title: str) -> Document:
-    """Return an empty A4 document with a title."""
     import docx
     from docx.shared import Mm, Pt
 
@@ -62,7 +59,6 @@ def _new_document(title: str) -> Document:
 
 
 def _add_note(document: Document, note: Note, words: dict[str, str], picture: bytes | None) -> None:
-    """Append one note: its page and clause, the words that it quotes, its drawing and its text."""
     from docx.shared import Mm
 
     from office.kit.fonts import clean_for_print

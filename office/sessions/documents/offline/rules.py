@@ -1,7 +1,4 @@
-"""How long a tablet may keep a document, and how fast a hall full of tablets may fetch.
-
-Tablets download pages in packs of a few. The issuer's rule is a document's `Offline` setting.
-"""
+"""How long a tablet may keep a document, and how fast a hall full of tablets may fetch."""
 
 from datetime import date, datetime, time, timedelta
 
@@ -19,7 +16,6 @@ LONGEST_PAUSE = 300.0
 
 
 def may_keep(rule: str, meeting: Meeting) -> bool:
-    """Return whether the issuer's rule allows a copy of a document of this session just now."""
     if rule == Offline.SESSION:
         return meeting.session.stage is not Stage.CLOSED
     return rule == Offline.ALWAYS
@@ -38,7 +34,6 @@ def session_seconds(meeting: Meeting, now: int) -> int:
 
 
 def _end_of_day(text: str) -> int:
-    """Return the Unix time at which an ISO date ends, or 0 if it is invalid."""
     try:
         following = date.fromisoformat(text[:10]) + timedelta(days=1)
     except ValueError, OverflowError:
@@ -47,7 +42,6 @@ def _end_of_day(text: str) -> int:
 
 
 def is_voting(meeting: Meeting) -> bool:
-    """Return whether a vote is open in any room."""
     return any(vote.stage is VoteStage.OPEN for vote in meeting.votes.values())
 
 

@@ -1,7 +1,6 @@
 """The routes from which a tablet gets its lease on offline copies, and packs of pages to keep.
 
-A lease is the key to a tablet's encrypted copies, and the time for which it may keep them. A pack
-is a few pages in one response.
+A lease is the key to a tablet's encrypted copies, and the time for which it may keep them.
 """
 
 import secrets
@@ -70,7 +69,6 @@ class Turns:
             return True
 
     def pause_after(self, person: str, size: int, meeting: Meeting, now: float) -> float:
-        """Return the seconds that a tablet must wait before its next pack."""
         with self._lock:
             self._last = rules.next_turn(self._last, now, size, meeting)
             if person in self._downloading:
@@ -137,7 +135,6 @@ def pack(request: PageRequest) -> Response:
 
 
 def _screen_meeting(request: PageRequest) -> Meeting:
-    """Return the meeting of the screen's session, or an empty one if it has none."""
     number, sessions = screen_session(request), request.site.sessions
     return sessions.meetings().get(number) or (sessions.meeting(number) if number else Meeting())
 

@@ -62,7 +62,6 @@ class DocumentParser:
 
 @contextmanager
 def start_parser(source: IO[bytes], result: IO[bytes]) -> Iterator[DocumentParser]:
-    """Start a child process with limited memory and time, which reads `source` into `result`."""
     shared = source.fileno(), result.fileno()
     command = processes.python_command(rendering.__name__, MEMORY, SECONDS, *shared)
     with processes.start_child(command, processes.python_environment(), pass_fds=shared) as child:

@@ -34,7 +34,6 @@ def contents_of(pages: Iterable[tuple[int, list[list[Word]]]]) -> list[Heading]:
 
 
 def _headings_on_page(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:
-    """Yield the headings on a page, each with its rank as its level."""
     texts = [" ".join(word.text for word in words) for words in paragraphs]
     for words, text, following in zip(paragraphs, texts, [*texts[1:], ""], strict=False):
         if (rank := _rank(text)) is None or "....." in text:  # dots lead to a printed page number

@@ -1,9 +1,4 @@
-"""Makes a PDF of a file, by the type of its content.
-
-A secrecy stamp, such as "MẬT", marks a state secret. A remark is a message to the clerk about a
-file: a translation key with its values. A survey is a PDF's page count, bookmarks and old font
-encodings.
-"""
+"""Makes a PDF of a file, by the type of its content."""
 
 import re
 import shutil
@@ -56,15 +51,12 @@ class Workspace(NamedTuple):
 
 
 class ConvertedPdf(NamedTuple):
-    """A PDF that the child has open: the source itself, or what was made of it."""
-
     is_source: bool
     survey: Survey
     remarks: list[Remark]
 
 
 def convert(workspace: Workspace, type: str, password: str) -> ConvertedPdf:
-    """Convert the source file to a PDF if it is none, and open that in the child."""
     if type in OFFICE:
         return _from_office(workspace, type, password)
     if type in PHOTOS:
@@ -139,13 +131,11 @@ def _retype(workspace: Workspace, file: PreparedPackage, password: str) -> None:
 
 
 def _remarks(unlocked: bool, survey: Survey) -> list[Remark]:
-    """Return remarks on a removed password and on old fonts, where they apply."""
     old = Remark("pipeline.old_font", {"encoding": ", ".join(survey.encodings)})
     return [Remark("pipeline.unlocked")] * unlocked + [old] * bool(survey.encodings)
 
 
 def _unsupported_reason(source: IO[bytes]) -> str:
-    """Return the catalogue key that says why a file of no supported type cannot be converted."""
     source.seek(0)
     head = source.read(4096)
     if not head.strip():

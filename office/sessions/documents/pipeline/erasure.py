@@ -1,8 +1,4 @@
-"""Erases a state secret: its files, pages, search terms and name. Only the fact is recorded.
-
-A rendition is the PDF and the page pictures made from one uploaded file. A public copy is its PDF
-with passages blacked out.
-"""
+"""Erases a state secret: its files, pages, search terms and name. Only the fact is recorded."""
 
 import logging
 from collections.abc import Collection
@@ -85,14 +81,12 @@ def erase(
 
 
 def is_erasing(office: Engine) -> bool:
-    """Return whether any erasure has yet to be finished."""
     with office.connect() as connection:
         unfinished_job = select(jobs.c.id).filter_by(kind=FINISH_ERASING.name).limit(1)
         return connection.scalar(unfinished_job) is not None
 
 
 def _run_erased_hooks(tx: Change) -> None:
-    """Let each slice forget what it has made of a file that is erased now."""
     for erase_copies in implementations_of(FILE_ERASED):
         erase_copies(tx)
 
@@ -117,7 +111,6 @@ def _delete_if_unused(connection: Connection, store: Store, unused: Delete, dige
 
 
 def _whole_files(connection: Connection, rendition: Rendition) -> set[str]:
-    """Return the digests of a rendition's original, its PDFs and its public copies."""
     converted = connection.scalar(select(unfinished.c.pdf).filter_by(rendition=rendition.id))
     copies = connection.scalar(select(public_copies.c.made).filter_by(rendition=rendition.id)) or ()
     return {digest for digest in (rendition.source, rendition.pdf, converted, *copies) if digest}

@@ -26,13 +26,11 @@ PATH = held_path("{rendition}")
 
 
 def ask(request: PageRequest) -> Response:
-    """Show the file's name and the pages with the doubtful mark."""
     held = _get_held(request)
     return render(request, "pipeline/held.html", name=held.name, why=held.remarks[0])
 
 
 def decide(request: PageRequest) -> Response:
-    """Erase the file as a state secret, or go on making its pages."""
     held, settings = _get_held(request), request.site.auth.settings
     if request.form.get("act") == "erase":
         erase(request.site.office, settings, held.id, request.acting_user)
@@ -47,7 +45,6 @@ def decide(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each file that waits for the user's answer."""
     language = request.user.language
     waiting = request.db.execute(_held_for(request)).all()
     for held in waiting:
@@ -61,7 +58,6 @@ def _get_held(request: PageRequest) -> Row[Any]:
 
 
 def _held_for(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the held files on which the user decides."""
     theirs = unfinished.c.held_for == request.session.person
     if request.user.roles & RECORD_KEEPERS:
         theirs |= unfinished.c.held_for.is_(None)

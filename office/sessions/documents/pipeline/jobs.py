@@ -1,9 +1,6 @@
 """The job that makes a rendition: the PDF and the page pictures of one uploaded file.
 
-Each page is stored in its own transaction, so a retry continues there. A secrecy stamp, such as
-"MẬT", marks a state secret. The bench is a `Workspace`: two temporary files and the child process
-that parses them. A job's lease is its worker's right to run it, which is lost if the job is
-cancelled.
+Each page is stored in its own transaction, so a retry continues there.
 """
 
 from collections.abc import Iterator
@@ -44,8 +41,6 @@ TURN_SECONDS = 20.0  # then other jobs go first: two long scans would hold up th
 
 
 class _Work(RenditionWork, frozen=True):
-    """A rendition's work with the digest of its original file."""
-
     source: str
 
 
@@ -79,7 +74,6 @@ def _open_workspace(job: Job) -> AbstractContextManager[Workspace]:
 
 
 def _record_failure(job: Job, work: _Work, error: UserError) -> None:
-    """Mark a rendition as failed, and delete its original if that has a virus."""
     infected = error.reason == viruses.INFECTED
     with write(job.office) as connection:
         job.require_lease(connection)
@@ -91,8 +85,6 @@ def _record_failure(job: Job, work: _Work, error: UserError) -> None:
 
 
 class RenditionBuilder:
-    """One attempt at one rendition."""
-
     def __init__(self, job: Job, work: _Work, bench: Workspace) -> None:
         self._job, self._work, self._bench = job, work, bench
         self._id: int = work.rendition
@@ -161,12 +153,10 @@ class RenditionBuilder:
         discard(job.office, job.settings, earlier)
 
     def _open_again(self, pdf: str) -> Survey:
-        """Open the PDF that an earlier attempt has made."""
         self._fetch(pdf)
         return self._bench.child.ask(Survey, "open", True)
 
     def _convert(self) -> Survey:
-        """Scan the original for viruses, convert it to a PDF, and store that."""
         type = self._fetch(self._work.source)
         is_scanned = viruses.scan(self._job.settings, self._bench.source)
         scanned = [] if is_scanned else [Remark("pipeline.not_scanned")]
@@ -179,7 +169,6 @@ class RenditionBuilder:
         return survey
 
     def _password(self) -> str:
-        """Return the password that the clerk entered, or "" if there is none."""
         if not (sealed := self._work.password):
             return ""
         key = load_key(self._job.settings.keys_dir)
@@ -197,7 +186,6 @@ class RenditionBuilder:
         discard(self._job.office, self._job.settings, earlier)
 
     def _erase(self, page: int) -> None:
-        """Erase the rendition for a secrecy stamp on a page, and notify the job's owner."""
         job = self._job
         with suppress(Retry):  # a job of its own finishes it
             erase(job.office, job.settings, self._id, page=page)
@@ -221,7 +209,6 @@ class RenditionBuilder:
             raise
 
     def _save(self, content: IO[bytes]) -> str:
-        """Put content into the file store, and return its digest."""
         return workspace.store(self._job.office, self._job.settings, content, self._job.now)
 
     @contextmanager

@@ -70,7 +70,6 @@ def convert(
 
 
 def _memory_file(name: str) -> IO[bytes]:
-    """Open a file that is never written to the disk."""
     # Python builds for old systems, such as conda-forge's, have no os.memfd_create.
     descriptor = ctypes.CDLL(None, use_errno=True).memfd_create(name.encode(), _MFD_CLOEXEC)
     if descriptor < 0:

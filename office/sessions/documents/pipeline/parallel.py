@@ -40,7 +40,6 @@ def render_pages(
 
 
 def _in_parallel(pdf: int, numbers: Sequence[int], processes: int) -> Iterator[RenderedPage]:
-    """Yield pages in order, rendered by several new processes from the file descriptor `pdf`."""
     idle = SimpleQueue[DocumentParser]()
     opened = set[DocumentParser]()
 

@@ -1,6 +1,6 @@
 """The Debian programs needed to convert documents, and which of them this machine lacks.
 
-Each is called a part. The jail is the bubblewrap sandbox in which LibreOffice runs.
+Each is called a part.
 """
 
 import os
@@ -63,7 +63,6 @@ def _missing(_minute: float) -> list[Part]:
 
 
 def lacking(*parts: Part) -> list[Part]:
-    """Return those of the given parts that are missing now."""
     missing = [part for part in parts if not _is_installed(part)]
     # Podman sets the variable, and so does deploy/Dockerfile.
     if os.environ.get("container") and {JAIL, NAMESPACES}.intersection(missing):  # noqa: SIM112
@@ -80,7 +79,6 @@ def _apparmor_restricts() -> bool:
 
 
 def command_for(parts: list[Part]) -> str:
-    """Return one shell command that installs all these parts."""
     return " && ".join(part.command for part in parts)
 
 

@@ -95,7 +95,6 @@ def pages_read(connection: Connection, among: Select[Any]) -> dict[int, int]:
 
 
 def reopen(connection: Connection, rendition: int) -> None:
-    """Set a failed rendition back to working."""
     failed = renditions.update().filter_by(id=rendition, state="failed")
     connection.execute(failed.values(state="working", remarks=[]))
 
@@ -118,7 +117,6 @@ def _render(job: Job[RenditionArgs]) -> None:
 
 
 def _stopped(connection: Connection, args: RenditionArgs, reason: Outcome | None) -> None:
-    """Mark the rendition of a job that was stopped as failed."""
     remark = Remark(reason.key, reason.values) if reason else Remark("pipeline.stopped")
     fail(connection, args.rendition, remark)
 

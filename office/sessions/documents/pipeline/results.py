@@ -1,8 +1,4 @@
-"""Stores what is made from an uploaded file: its PDF, each page, and finally that it is ready.
-
-Together they are its rendition. A remark is a message to the clerk about a file: a translation key
-with its values.
-"""
+"""Stores what is made from an uploaded file: its PDF, each page, and finally that it is ready."""
 
 from collections.abc import Iterator
 from itertools import chain, pairwise
@@ -26,7 +22,6 @@ from office.sessions.documents.tables import pages, renditions
 def note_pdf(
     connection: Connection, rendition: int, pdf: str, count: int, remarks: list[Remark]
 ) -> None:
-    """Store the converted PDF, its remarks and its number of pages, and forget the password."""
     converted = {"pdf": pdf, "password": None, "remarks": to_builtins(remarks)}
     connection.execute(unfinished.update().filter_by(rendition=rendition).values(converted))
     connection.execute(renditions.update().filter_by(id=rendition).values(pages=count))
@@ -114,7 +109,6 @@ def finish(
 
 
 def _scan_remarks(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
-    """Yield remarks on the scanned pages: how many OCR has read or not, and which are blurred."""
     if unread:
         yield Remark("pipeline.unread", {"count": unread})
     if blurred:

@@ -27,7 +27,6 @@ def sandbox_command(*command: str, given: tuple[str, ...] = ()) -> list[str]:
 
 
 def jail_starts() -> bool:
-    """Return whether this process may build the jail: that takes user namespaces."""
     if not shutil.which("bwrap"):
         return False
     try:

@@ -1,7 +1,7 @@
 """Removes hidden content from the PDF that the parsing child process has open.
 
 A page that hides something is replaced by its picture, taken from the file's rendition, its stored
-pages. A remark is a message to the clerk about a file: a translation key with its values.
+pages.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -40,7 +40,6 @@ def clean(
 def replace_pages(
     job: Job, child: DocumentParser, rendition: int, bars: Mapping[int, Sequence[Area]]
 ) -> None:
-    """Replace pages by the pictures that the clerk sees of them, with black bars."""
     for done, (number, areas) in enumerate(sorted(bars.items())):
         job.progress(done, len(bars))
         with job.office.connect() as connection:

@@ -1,7 +1,4 @@
-"""What a rendition needs until it is ready, and the record of those that were erased.
-
-A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""What a rendition needs until it is ready, and the record of those that were erased."""
 
 from typing import Any
 
@@ -32,8 +29,6 @@ unfinished = Table(
 
 
 class RenditionWork(Record, frozen=True):
-    """The state of a rendition that is still being made."""
-
     stored_in = unfinished
 
     rendition: int

@@ -35,7 +35,6 @@ def forget_name(connection: Connection, name: str, digest: str | None) -> None:
 
 
 def _blank_names(connection: Connection, column: Column[Any], names: set[str]) -> None:
-    """Replace these names by `NO_NAME` in every row of a JSON column."""
     table = column.table
     # Only the rows that hold a name are decoded. JSON may escape its letters or not.
     spellings = {

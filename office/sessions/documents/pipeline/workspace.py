@@ -1,7 +1,4 @@
-"""Gives a stored file to a child process, and stores what the child makes of it.
-
-The bench is a `Workspace`: two temporary files and the child process that parses them.
-"""
+"""Gives a stored file to a child process, and stores what the child makes of it."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -22,7 +19,6 @@ from office.sessions.documents.pipeline.converter import Workspace
 def open_bench(
     settings: Settings, still_wanted: Callable[[], None] = lambda: None
 ) -> Iterator[Workspace]:
-    """Create two temporary files, and start the child process that works on them."""
     scratch = settings.data_dir  # /tmp may be memory
     with (
         TemporaryFile(buffering=0, dir=scratch) as source,
@@ -33,7 +29,6 @@ def open_bench(
 
 
 def fetch(office: Engine, settings: Settings, bench: Workspace, digest: str) -> str:
-    """Copy a stored file into a new workspace, and return its type."""
     with office.connect() as connection:
         file = connection.execute(select(files).filter_by(digest=digest)).one()
     require_disk_space(settings, settings.data_dir, file.size)
@@ -43,6 +38,5 @@ def fetch(office: Engine, settings: Settings, bench: Workspace, digest: str) -> 
 
 
 def store(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
-    """Save content in the file store, and return its digest."""
     require_disk_space(settings, settings.data_dir, content.seek(0, 2))
     return save_file(office, settings, content, now)

@@ -34,7 +34,6 @@ def inked_rows(digest: str, read: Callable[[], bytes]) -> Rows:
 
 
 def _find_inked_rows(picture: bytes) -> Rows:
-    """Return the stretches of rows whose pixels differ from the colour of the paper."""
     from PIL import Image
 
     page = Image.open(io.BytesIO(picture)).convert("L")

@@ -17,7 +17,6 @@ def least_privileged_reader(session: int, site: Site | None = None) -> Reader:
 
 
 def is_presentable(office: Engine, session: int, version: int) -> bool:
-    """Return whether a version may be presented in a session just now."""
     condition = readable(least_privileged_reader(session)) & (versions.c.id == version)
     with office.connect() as connection:
         return connection.execute(select_versions(condition)).first() is not None

@@ -25,7 +25,6 @@ from office.sessions.session.access import command_context
 
 @json_errors
 def presentable(request: PageRequest) -> Response:
-    """List what may be presented in the screen's session."""
     session = screen_session(request)
     reader = least_privileged_reader(session, request.site)
     listed = shelf_of(request.db, reader, session)
@@ -64,18 +63,15 @@ def present(request: PageRequest) -> Response:
 
 @json_errors
 def picture(request: PageRequest) -> Response:
-    """Respond with the picture of the presented page."""
     return picture_of(request, _get_presented_page(request)[1].picture)
 
 
 @json_errors
 def words(request: PageRequest) -> Response:
-    """Respond with the words and headings of the presented page."""
     return described_page(request, *_get_presented_page(request))
 
 
 def _get_presented_page(request: PageRequest) -> tuple[VersionWithOutline, RenditionPage]:
-    """Return the version and the page in the address, if a room shows that page just now."""
     session, raw_value = screen_session(request), request.path["version"]
     wanted = parse_id(raw_value), parse_id(request.path["page"])
     presentations = request.site.sessions.meeting(session).presentations.values()

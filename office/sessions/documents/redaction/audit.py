@@ -1,9 +1,4 @@
-"""Checks the documents that were stored before files were cleaned. It changes none of them.
-
-Cleaning removes hidden content, such as comments or covered text. A rendition is the PDF and the
-page pictures made from one uploaded file. A remark is a message to the clerk about a file: a
-translation key with its values.
-"""
+"""Checks the documents that were stored before files were cleaned. It changes none of them."""
 
 from typing import Any
 
@@ -32,7 +27,6 @@ class _UncheckedRendition(Record, frozen=True):
 
 
 def audit(job: Job, rendition: int) -> None:
-    """Look for hidden content in a rendition and store the remarks, unless it needs no check."""
     from office.sessions.documents.redaction.inspection import (
         inspect_rendition,  # a hub need not load it
     )

@@ -1,7 +1,4 @@
-"""Reads a document's text without what is blacked out for the public.
-
-A rendition is the PDF and the pages made from one uploaded file.
-"""
+"""Reads a document's text without what is blacked out for the public."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
@@ -17,7 +14,6 @@ from office.sessions.documents.tables import pages
 def page_texts(
     connection: Connection, rendition: int, numbers: Sequence[int] | None = None
 ) -> Iterator[tuple[int, str]]:
-    """Yield each page's number with its text, without what is blacked out for the public."""
     bars = bars_of(copy_of(connection, rendition))
     query = select(*pages.c["number", "text"]).filter_by(rendition=rendition)
     query = query if numbers is None else query.where(pages.c.number.in_(numbers))
@@ -30,6 +26,5 @@ def page_texts(
 
 
 def text_outside(paragraphs: Iterable[Iterable[Sequence[Any]]], bars: Sequence[Bar]) -> str:
-    """Return those of a page's words that no bar touches."""
     words = (Word(*word) for paragraph in paragraphs for word in paragraph)
     return " ".join(word.text for word in words if not any(bar.area.touches(word) for bar in bars))

@@ -1,7 +1,6 @@
 """The black bars of a public copy, and where a phrase stands on a page.
 
-A public copy is the PDF that the public gets, with black bars over what it must not read. Positions
-are on a grid of 4096 by 4096 over the page.
+Positions are on a grid of 4096 by 4096 over the page.
 """
 
 from collections.abc import Iterator, Sequence
@@ -52,7 +51,6 @@ def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
 
 
 def _padded_area(words: list[Word]) -> Area:
-    """Return the area that covers some words of one line, with padding."""
     x, y = max(min(word.x for word in words) - PADDING, 0), max(words[0].y - PADDING, 0)
     right = max(word.x + word.width for word in words) + PADDING
     bottom = max(word.y + word.height for word in words) + PADDING

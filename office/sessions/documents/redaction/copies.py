@@ -1,8 +1,4 @@
-"""Stores what a clerk has decided for the public copy, and makes that copy.
-
-A public copy is the PDF that the public gets, with black bars over what it must not read. A
-rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Stores what a clerk has decided for the public copy, and makes that copy."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -55,7 +51,6 @@ def set_bars(connection: Connection, rendition: int, bars: Iterable[Bar]) -> Non
 
 
 def make_copy(job: Job, rendition: int) -> None:
-    """Make the public copy, if one is wanted and there is none."""
     with job.office.connect() as connection:
         wanted = copy_of(connection, rendition)
         pdf = connection.scalar(select(renditions.c.pdf).filter_by(id=rendition))

@@ -1,9 +1,4 @@
-"""Looks for hidden content in a stored file and removes it, without storing pages of it.
-
-Hidden content is what a file holds but its pages do not show, such as comments or covered text. A
-remark is a message to the clerk about a file: a translation key with its values. The bench is a
-`Workspace`: two temporary files and the child process that parses them.
-"""
+"""Looks for hidden content in a stored file and removes it, without storing pages of it."""
 
 from collections.abc import Callable
 from functools import lru_cache
@@ -97,7 +92,6 @@ def read_pages(office: Engine, settings: Settings, digest: str) -> list[list[lis
 def _hiding_pages(
     bench: Workspace, count: int, progress: Callable[[int, int], None]
 ) -> tuple[list[int], list[int]]:
-    """Return the pages of the open PDF that hide content, and those whose layout cuts some off."""
     hiding, trimming = [], []
     for number in range(1, count + 1):
         progress(number - 1, count)
@@ -110,7 +104,6 @@ def _hiding_pages(
 def _inspect(
     bench: Workspace, progress: Callable[[int, int], None]
 ) -> tuple[Findings, list[Remark]]:
-    """Check every page and the structure of the PDF on the bench for hidden content."""
     hiding, _ = _hiding_pages(bench, bench.child.ask(Survey, "open", True).pages, progress)
     findings = bench.child.ask(Findings, "strip")
     return findings, remarks.describe("found", findings.kinds, {*hiding, *findings.hiding})

@@ -94,7 +94,6 @@ def is_signed(office: Engine, settings: Settings, digest: str) -> bool:
 
 
 def outbound_enclosure(job: Job, digest: str, name: str) -> tuple[str, str]:
-    """Return the digest and name of a file for another office: cleaned, unless it is signed."""
     found = _outbound(job.office, job.settings, digest, job)
     if found.signed or not found.copy:
         return digest, name
@@ -102,7 +101,6 @@ def outbound_enclosure(job: Job, digest: str, name: str) -> tuple[str, str]:
 
 
 def outbound_content(office: Engine, settings: Settings, digest: str) -> Path | Iterator[bytes]:
-    """Return what goes out in place of a stored file, for use in a response."""
     return stored_content(settings, outbound_file(office, settings, digest))
 
 
@@ -117,7 +115,6 @@ def send_outbound(
 
 
 def note_clean(connection: Connection, digest: str) -> None:
-    """Record that a file hides nothing, and so goes out as it is."""
     _note(connection, OutboundFile(source=digest, copy=None, signed=False))
 
 
@@ -172,7 +169,6 @@ def _known(office: Engine, digest: str) -> OutboundFile | None:
 def _examine(
     office: Engine, settings: Settings, digest: str, progress: Progress, may_convert: bool
 ) -> OutboundFile:
-    """Make a file's cleaned copy if it needs one, and remember the result."""
     found = OutboundFile(source=digest, copy=None, signed=False)
     if _type_of(office, digest) not in (*KEEPS_FORMAT, *BECOMES_PDF):
         return found

@@ -1,8 +1,4 @@
-"""The remarks that tell a clerk of hidden content.
-
-A remark is a translation key with its values, stored with a rendition, the PDF and pages made from
-an uploaded file. Hidden content is what the file holds but its pages do not show.
-"""
+"""The remarks that tell a clerk of hidden content."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -37,17 +33,14 @@ def describe(
 
 
 def hidden_content(remarks: StoredRemarks) -> list[Remark]:
-    """Return those of a rendition's remarks that say what its original hides."""
     return _matching(remarks, _HIDDEN)
 
 
 def warnings(remarks: StoredRemarks) -> list[Remark]:
-    """Return what a clerk should know before publishing a rendition."""
     return _matching(remarks, rf"redaction\.|{_HIDDEN}")
 
 
 def audit_findings(remarks: StoredRemarks) -> list[Remark]:
-    """Return the remarks on hidden content that the check of old files has found."""
     return _matching(remarks, r"redaction\.found_")
 
 

@@ -1,8 +1,4 @@
-"""The tables of public copies. They are not logged, so that a state secret can be deleted.
-
-A public copy is the PDF that the public gets, with black bars over what it must not read. A
-rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""The tables of public copies. They are not logged, so that a state secret can be deleted."""
 
 from typing import Any
 
@@ -28,8 +24,6 @@ HAS_BARS = func.json_array_length(public_copies.c.bars) > 0
 
 
 class PublicCopy(Record, frozen=True):
-    """The black bars that a clerk has set on a rendition, and the file made with them."""
-
     stored_in = public_copies
 
     rendition: int
@@ -58,8 +52,6 @@ outbound_files = Table(
 
 
 class OutboundFile(Record, frozen=True):
-    """A stored file, and the cleaned copy that goes out in its place."""
-
     stored_in = outbound_files
 
     source: str

@@ -1,7 +1,7 @@
 """The page on which a clerk blacks out passages, and decides about a signed file.
 
-The result is the public copy, the PDF that the public gets. Blacking out breaks a digital
-signature, so the clerk may go back to a signed original that hides nothing.
+Blacking out breaks a digital signature, so the clerk may go back to a signed original that hides
+nothing.
 """
 
 from collections.abc import Iterator
@@ -47,7 +47,6 @@ SIDES = ("left", "top", "width", "height")
 
 
 def edit(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show one page of a version with its black bars."""
     version = _get_issued_version(request.db, request)
     number, copy = _page_number(request, version), copy_of(request.db, version.rendition)
     page = get_page(request.db, version.rendition, number)
@@ -81,7 +80,6 @@ def edit(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Apply the submitted action to the public copy, and show the page that it concerns."""
     try:
         # searching may take seconds
         version = _get_issued_version(request.db, request)
@@ -99,7 +97,6 @@ def save(request: PageRequest) -> Response:
 
 
 def download(request: PageRequest) -> Response:
-    """Send the public copy, or the version's PDF if it needs none."""
     version = _get_issued_version(request.db, request)
     copy = copy_of(request.db, version.rendition)
     if not (file := copy.file if copy else version.pdf):
@@ -148,7 +145,6 @@ def _apply_action(
 
 
 def _new_bars(request: PageRequest, version: VersionDetails) -> list[Bar]:
-    """Return the bars that the form asks to add, for an area or for each match of a phrase."""
     if request.form.get("act") == "area":
         area = parse_area(*(request.form.get(side, "") for side in SIDES))
         return [Bar(_page_number(request, version), area)]
@@ -181,7 +177,6 @@ def _get_issued_version(connection: Connection, request: PageRequest) -> Version
 
 
 def _page_number(request: PageRequest, version: VersionDetails) -> int:
-    """Return the page number in the query, limited to the version's pages."""
     return max(1, min(parse_id(request.query.get("page", "").strip()), version.pages))
 
 

@@ -19,7 +19,6 @@ NOTHING = Raw(msgpack.encode(None))
 
 
 def answer(tasks: Tasks, name: str, args: list[object]) -> Answer:
-    """Run one task and return its encoded result, or the reason why it failed."""
     try:
         return Answer(Raw(msgpack.encode(getattr(tasks, name)(*args))))
     except UserError as error:

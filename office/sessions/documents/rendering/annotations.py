@@ -1,8 +1,4 @@
-"""Turns a page's annotations and form fields into text and ink, as a PDF reader shows them.
-
-An appearance is the content stream that draws an annotation. A widget is the annotation of a form
-field. A secrecy stamp, such as "MẬT", marks a state secret.
-"""
+"""Turns a page's annotations and form fields into text and ink, as a PDF reader shows them."""
 
 import ctypes
 import re
@@ -144,7 +140,6 @@ def _value(form: Any, widget: Any, kind: int) -> str:
 
 
 def _style(form: Any, widget: Any) -> Style:
-    """Return the font size, colour, alignment and wrapping that a form field asks for."""
     size, quadding = ctypes.c_float(), ctypes.c_float()
     red, green, blue = ctypes.c_uint(), ctypes.c_uint(), ctypes.c_uint()
     raw.FPDFAnnot_GetFontSize(form, widget, size)
@@ -160,17 +155,14 @@ def _style(form: Any, widget: Any) -> Style:
 
 
 def _appearance(annotation: Any) -> str:
-    """Return the content stream that draws an annotation, or "" if it has none."""
     return _string(raw.FPDFAnnot_GetAP, annotation, raw.FPDF_ANNOT_APPEARANCEMODE_NORMAL)
 
 
 def _entry(annotation: Any, key: bytes) -> str:
-    """Return a string from an annotation's dictionary."""
     return _string(raw.FPDFAnnot_GetStringValue, annotation, key)
 
 
 def _string(getter: Callable[..., int], *args: object) -> str:
-    """Call a pdfium function that fills a UTF-16 buffer, and return its text."""
     size = getter(*args, None, 0)
     buffer = (raw.FPDF_WCHAR * (size // 2))()
     getter(*args, buffer, size)

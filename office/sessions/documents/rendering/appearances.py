@@ -1,7 +1,4 @@
-"""Writes text into an annotation's rectangle, in a font that has the Vietnamese letters.
-
-An appearance is the content stream that draws an annotation in a PDF.
-"""
+"""Writes text into an annotation's rectangle, in a font that has the Vietnamese letters."""
 
 import ctypes
 import re
@@ -34,8 +31,6 @@ class Style(NamedTuple):
 
 
 class Appearances:
-    """Replaces appearances on one page, and loads each font once."""
-
     def __init__(self, page: pdfium.PdfPage) -> None:
         self._page, self._fonts = page, dict[str, Any]()
 
@@ -76,7 +71,6 @@ class Appearances:
                 raw.FPDFPage_InsertObject(self._page, self._text(line, style, place))
 
     def _upright(self, annotation: Any) -> tuple[pdfium.PdfMatrix, float, float]:
-        """Return the matrix from the upright rectangle to the page, and the rectangle's size."""
         left, bottom, right, top = rect_of(annotation)
         width, height, turn = right - left, top - bottom, self._page.get_rotation()
         if turn % 180 and width > 2 * height:  # the field was turned together with its page
@@ -86,7 +80,6 @@ class Appearances:
         return (matrix, height, width) if turn % 180 else (matrix, width, height)
 
     def _text(self, line: str, style: Style, place: pdfium.PdfMatrix) -> Any:
-        """Create the PDF text object for one line."""
         text = raw.FPDFPageObj_CreateTextObj(self._page.pdf, self._font(style.family), style.size)
         raw.FPDFText_SetText(text, _utf16_buffer(line))
         raw.FPDFPageObj_SetFillColor(text, *style.colour, 255)
@@ -94,7 +87,6 @@ class Appearances:
         return text
 
     def _font(self, family: str) -> Any:
-        """Return pdfium's handle for a font family, embedding the font on first use."""
         from office.kit.fonts import font_path
 
         if family not in self._fonts:
@@ -114,7 +106,6 @@ def rect_of(annotation: Any) -> tuple[float, float, float, float]:
 
 
 def _fit(text: str, style: Style, width: float, height: float) -> tuple[list[str], Style]:
-    """Return the lines of a text, and its style shrunk until they fit into a rectangle."""
     style = style._replace(size=max(min(style.size, height / LEADING, 200), SMALLEST))
     while True:
         lines = _wrap(text, style, width) if style.multiline else [" ".join(text.split())]

@@ -1,8 +1,4 @@
-"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting.
-
-A flat OpenDocument is a single XML file. TCVN3 and VNI are old Vietnamese encodings, which are
-recognised by the names of their fonts.
-"""
+"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting."""
 
 import re
 from collections.abc import Iterator
@@ -55,8 +51,6 @@ def retype(source: IO[bytes], target: IO[bytes]) -> None:
 
 
 class Fonts:
-    """Finds the font of an element through its styles and those of what holds it."""
-
     def __init__(self, tree: Element) -> None:
         self._styles = {style.get(f"{STYLE}name"): style for style in tree.iter(f"{STYLE}style")}
         defaults = tree.iter(f"{STYLE}default-style")
@@ -68,7 +62,6 @@ class Fonts:
         self._columns: dict[Element, list[str]] = {}
 
     def of(self, element: Element) -> str:
-        """Return the name of the font in which an element's text is set, or the default font."""
         for holder in (element, *element.iterancestors()):
             names = [name for key in _NAMING if (name := holder.get(key))]
             if not names and holder.tag == f"{TABLE}table-cell":
@@ -78,7 +71,6 @@ class Fonts:
         return self._default
 
     def _of_style(self, name: str) -> str:
-        """Return the font that a style sets or inherits, or ""."""
         for _ in range(50):  # styles may inherit in a circle
             if (style := self._styles.get(name)) is None:
                 break
@@ -88,7 +80,6 @@ class Fonts:
         return ""
 
     def _column_style(self, cell: Element) -> list[str]:
-        """Return the default cell style of a cell's column, as a list of at most one name."""
         table = next(cell.iterancestors(f"{TABLE}table"))
         if table not in self._columns:
             self._columns[table] = [
@@ -101,12 +92,10 @@ class Fonts:
 
 
 def _repeats(element: Element) -> int:
-    """Return for how many columns a cell or column element stands."""
     return int(element.get(f"{TABLE}number-columns-repeated", 1))
 
 
 def _font_in(style: Element) -> str:
-    """Return the font that a style itself sets, or ""."""
     for properties in style.iterchildren(f"{STYLE}text-properties"):
         name: str = properties.get(FAMILIES[0]) or properties.get(f"{STYLE}font-name", "")
         return re.sub(r"\d+$", "", name.strip("'"))  # a second face of one font is numbered
@@ -129,7 +118,6 @@ def _pieces(element: Element, fonts: Fonts) -> Iterator[Piece]:
 
 
 def _labels(tree: Element) -> Iterator[list[Piece]]:
-    """Yield the words of automatic numbers, such as "Điều"."""
     for level in tree.iter(f"{TEXT}list-level-style-number", f"{TEXT}outline-level-style"):
         for key, value in level.items():
             if key.endswith(("}num-prefix", "}num-suffix", "}num-list-format")):
@@ -158,7 +146,6 @@ def _write(pieces: list[Piece], text: str) -> None:
 
 
 def _replace_fonts(tree: Element) -> None:
-    """Replace each old Vietnamese font in the styles by a similar Unicode font."""
     for element in tree.iter(f"{STYLE}font-face", f"{STYLE}text-properties"):
         for key in FAMILIES:
             if encoding_of(name := element.get(key, "").strip("'")):

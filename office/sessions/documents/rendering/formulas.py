@@ -1,7 +1,7 @@
 """Writes a page's stacked fractions in a line, and marks the pictures that may be equations.
 
-A line is a list of words with their boxes. A bar is a horizontal stroke, which may be that of a
-fraction. A gap marker is text that stands in for content that could not be read.
+A bar is a horizontal stroke, which may be that of a fraction. A gap marker is text that stands in
+for content that could not be read.
 """
 
 import re
@@ -68,7 +68,6 @@ def _read_fraction(lines: list[Line], bar: Box) -> None:
 
 
 def _spans(bar: Box, word: Box) -> bool:
-    """Return whether a word lies just above or below a stroke, and within its width."""
     is_within = bar.left - 1 < word.left and word.right < bar.right + 1
     return is_within and abs(word.middle - bar.middle) < 2 * word.height
 
@@ -131,7 +130,6 @@ def _mark_picture(lines: list[Line], note: Box) -> None:
 
 
 def _take_neighbours(before: list[Line], box: Box, after: list[Line]) -> tuple[Line, Line]:
-    """Remove and return the lines that run up to a box and on from it."""
     left = before.pop() if before and _is_next_to(before[-1][-1], box) else []
     right = after.pop(0) if after and _is_next_to(box, after[0][0]) else []
     return left, right

@@ -1,7 +1,7 @@
 """Finds what may be a rubber stamp on a picture. OCR of a whole page takes it for a drawing.
 
-The stamp sought is a secrecy stamp, such as "MẬT". A mask is a picture that is white where there is
-ink, and a rule is a straight line of a stamp's frame.
+A mask is a picture that is white where there is ink, and a rule is a straight line of a stamp's
+frame.
 """
 
 from PIL import Image, ImageChops, ImageFilter, ImageOps
@@ -18,7 +18,6 @@ MOST = 12
 
 
 def has_inked_stamp(picture: Image.Image) -> bool:
-    """Return whether the picture of a page bears a secrecy stamp, even askew."""
     side, grey = min(picture.size), picture.convert("L")
     black, ink = dark(grey), ImageOps.invert(grey)
     if not (used := ink.getbbox()):
@@ -50,7 +49,6 @@ def _shapes(mask: Image.Image, reach: int) -> list[Area]:
 
 
 def _stamp_sized(shapes: list[Area], side: int) -> list[Area]:
-    """Return the shapes of a stamp's size."""
     return [
         (left, top, right, bottom)
         for left, top, right, bottom in shapes
@@ -67,8 +65,6 @@ def _is_hollow(mask: Image.Image) -> bool:
 
 
 def _skew(mask: Image.Image) -> float:
-    """Return the angle in degrees by which a shape must be turned to lie level."""
-
     def height(degrees: float) -> int:
         area = mask.rotate(degrees, expand=True).getbbox()
         return area[3] - area[1] if area else 0

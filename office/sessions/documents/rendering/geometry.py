@@ -21,7 +21,6 @@ class Part(NamedTuple):
 
 
 def annotation_areas(page: pdfium.PdfPage, subtype: int) -> Iterator[Rect]:
-    """Yield the rectangle of each annotation of one subtype."""
     for number in range(raw.FPDFPage_GetAnnotCount(page)):
         annotation, rect = raw.FPDFPage_GetAnnot(page, number), raw.FS_RECTF()
         is_wanted = raw.FPDFAnnot_GetSubtype(annotation) == subtype
@@ -32,7 +31,6 @@ def annotation_areas(page: pdfium.PdfPage, subtype: int) -> Iterator[Rect]:
 
 
 def draw_bar(page: pdfium.PdfPage, rect: Rect) -> None:
-    """Draw a black rectangle on the page."""
     left, bottom, right, top = rect
     bar = raw.FPDFPageObj_CreateNewRect(left, bottom, right - left, top - bottom)
     raw.FPDFPageObj_SetFillColor(bar, 0, 0, 0, 255)
@@ -41,7 +39,6 @@ def draw_bar(page: pdfium.PdfPage, rect: Rect) -> None:
 
 
 def parts_of(page: pdfium.PdfPage) -> Iterator[Part]:
-    """Yield every object of a page, also those inside forms, with its bounds on the page."""
     for object in page.get_objects(max_depth=40):
         if object.type == raw.FPDF_PAGEOBJ_FORM:
             continue
@@ -52,7 +49,6 @@ def parts_of(page: pdfium.PdfPage) -> Iterator[Part]:
 
 
 def clipped_bounds(part: Part) -> Rect:
-    """Return a part's bounds within its own clip and those of the forms that hold it."""
     object, rect = part.object, part.object.get_bounds()
     x, y = ctypes.c_float(), ctypes.c_float()
     while True:

@@ -12,8 +12,6 @@ _BEGINNING = re.compile(rf"({_NUMBER}|Điều \d+\w?[.:]) \S")
 
 
 class Box(NamedTuple):
-    """A word or a line, in any unit from the page's top left corner."""
-
     text: str
     left: float
     top: float
@@ -38,7 +36,6 @@ class Box(NamedTuple):
         return near and self.left < other.right and other.left < self.right
 
     def holds(self, other: Box) -> bool:
-        """Return whether the centre of another box lies in this one."""
         centre = (other.left + other.right) / 2
         return self.left <= centre <= self.right and self.top <= other.middle <= self.bottom
 
@@ -121,7 +118,6 @@ def _precedes(first: Box, other: Box) -> bool:
 
 
 def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[Word]]:
-    """Return the paragraphs of a page of this size, with places on the grid."""
     if not lines:
         return []
     page = join_boxes([word for line in lines for word in line])
@@ -139,7 +135,6 @@ def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[W
 
 
 def _heads_row(caption: Line, first: Line, second: Line) -> bool:
-    """Return whether two lines are cells of one table row below a caption."""
     return first[-1].is_level_with(second[0]) and join_boxes(caption).is_just_above(
         join_boxes(second)
     )
@@ -166,7 +161,6 @@ def _continues_paragraph(paragraph: list[Line], line: Line, page: Box) -> bool:
 
 
 def _on_grid(word: Box, width: float, height: float) -> Word:
-    """Convert a word's box on a page of this size to positions on the grid."""
     shares = word.left / width, word.top / height, word.right / width, word.bottom / height
     left, top, right, bottom = (min(max(round(share * GRID), 0), GRID) for share in shares)
     return Word(word.text, left, top, right - left, bottom - top)

@@ -41,8 +41,6 @@ class RenderedPage(Struct, frozen=True, kw_only=True):
 
 
 class Answer(Struct, frozen=True):
-    """The child's reply to a task: its encoded result, or the reason why it failed."""
-
     value: Raw
     refusal: Remark | None = None
 

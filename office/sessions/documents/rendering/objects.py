@@ -1,8 +1,4 @@
-"""Sorts the objects of a PDF page into images, printed text and a scan's text layer.
-
-A text layer is the invisible text that a scanner's OCR lays over its picture. An outline is a path
-that may be a letter drawn as a shape.
-"""
+"""Sorts the objects of a PDF page into images, printed text and a scan's text layer."""
 
 import ctypes
 import math
@@ -44,7 +40,6 @@ class PageObjects:
                 self._add(entry)
 
     def _add(self, element: pdfium.PdfObject) -> None:
-        """Sort one object into texts, images, strokes or outlines."""
         if element.type == raw.FPDF_PAGEOBJ_TEXT:
             self._texts.append(element)
             if raw.FPDFTextObj_GetTextRenderMode(element) != raw.FPDF_TEXTRENDERMODE_INVISIBLE:
@@ -112,7 +107,6 @@ class PageObjects:
         return float(abs(a * d - b * c))
 
     def _matrix(self, element: pdfium.PdfObject | None) -> pdfium.PdfMatrix:
-        """Return the matrix from an object's own space to the shown page."""
         if element is None:
             return self._to_shown
         return element.get_matrix().multiply(self._matrix(element.container))

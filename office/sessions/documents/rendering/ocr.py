@@ -149,7 +149,6 @@ def _densest_print(picture: Image.Image, dpi: int) -> Image.Image | None:
 
 
 def _words(picture: Image.Image, dpi: int, mode: int) -> list[list[str]]:
-    """Return the rows of tesseract's table that describe words."""
     table = _tesseract(picture, dpi, mode, "-l", "vie", "-c", "tessedit_create_tsv=1")
     if table is None:
         raise UserError("pipeline.too_big")  # pixels can't be damaged
@@ -181,7 +180,6 @@ def _line(rows: list[list[str]]) -> Line:
 
 
 def _tesseract(picture: Image.Image, dpi: int, mode: int, *options: str) -> str | None:
-    """Run tesseract on a picture and return its output, or None if it fails."""
     picture.convert("L").save(pixels := BytesIO(), "PPM")
     command = ["tesseract", "stdin", "stdout", "--dpi", str(dpi), "--psm", str(mode), *options]
     try:

@@ -28,8 +28,6 @@ _ZIPPED = (*_OPEN_XML, "odt", "ods", "odp")
 
 
 class PreparedPackage(NamedTuple):
-    """What the check of an office file has found, and what the cleaning has removed."""
-
     type: str
     locked: bool = False
     may_hide_text: bool = False  # then LibreOffice looks for it, which takes time
@@ -64,7 +62,6 @@ def _may_hide_text(file: IO[bytes], type: str) -> bool:
 
 
 def _clean(file: IO[bytes], type: str) -> set[str]:
-    """Clean a file in place according to its type, and return the kinds of content removed."""
     file.seek(0)
     match type:
         case "txt":
@@ -80,7 +77,6 @@ def _clean(file: IO[bytes], type: str) -> set[str]:
 
 
 def _clean_package(file: IO[bytes], type: str) -> set[str]:
-    """Clean a zipped office file in place, and return the kinds of content removed."""
     with ZipFile(file) as package:
         archive = Archive(package)
         removed = _OPEN_XML[type](archive) if type in _OPEN_XML else clean_odf(archive, type)
@@ -109,7 +105,6 @@ def check_package(file: IO[bytes]) -> bool:
 
 
 def _is_encrypted_binary(file: IO[bytes], type: str) -> bool:
-    """Return whether a DOC has its encryption flag set, or an XLS has a FILEPASS record."""
     from olefile import OleFileIO
 
     with OleFileIO(file) as container:
@@ -121,7 +116,6 @@ def _is_encrypted_binary(file: IO[bytes], type: str) -> bool:
 
 
 def _recode(file: IO[bytes]) -> None:
-    """Rewrite a text file in UTF-8."""
     from office.kit.tabular.formats.charsets import decode, unicode_text
     from office.kit.tabular.problems import Unreadable
 

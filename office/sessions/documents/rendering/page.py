@@ -1,8 +1,7 @@
 """Renders one PDF page, and reads its words from its own text or else by OCR.
 
-A secrecy stamp, such as "MẬT", marks a state secret. A turn is a clockwise rotation in degrees.
-`typed` is the page's own text, and `sample` is text from the whole file, which helps to recognise
-old Vietnamese font encodings.
+A turn is a clockwise rotation in degrees. `typed` is the page's own text, and `sample` is text from
+the whole file, which helps to recognise old Vietnamese font encodings.
 """
 
 from contextlib import nullcontext

@@ -1,7 +1,6 @@
 """Reads a PDF page by page: its pictures, its words, and any secrecy stamp.
 
-A secrecy stamp, such as "MẬT", marks a state secret. A passage is a line of text with its fonts,
-from which old Vietnamese encodings are recognised.
+A passage is a line of text with its fonts, from which old Vietnamese encodings are recognised.
 """
 
 import re
@@ -71,8 +70,6 @@ def _load_page(
 
 
 class Pdf:
-    """An open file, and a sample of its text by which each page's encoding is decided."""
-
     def __init__(self, file: IO[bytes]) -> None:
         self._file, self._sample = file, list[Passage]()
 
@@ -117,7 +114,6 @@ class Pdf:
             return visibility.hides_content(), visibility.trims_content()
 
     def has_recognised_text(self, number: int) -> bool:
-        """Return whether a page has a text layer from a copier's OCR."""
         with open_pdf(self._file) as document:
             return bool(Visibility(document[number - 1]).recognised_text())
 
@@ -127,7 +123,6 @@ class Pdf:
             return float(max(document.get_page_size(number - 1)))
 
     def _bookmarks(self, document: pdfium.PdfDocument) -> list[Heading]:
-        """Return the PDF's bookmarks as headings in Unicode, without those that lead nowhere."""
         marks = [mark for mark in islice(document.get_toc(4), MOST_BOOKMARKS) if mark.get_dest()]
         titles = [Passage((Run(_title(mark)),)) for mark in marks]
         read = to_unicode([*self._sample, *titles])
@@ -139,7 +134,6 @@ class Pdf:
 
 
 def _sample_passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
-    """Yield the lines with accented letters on some evenly spaced pages."""
     for index in range(0, len(document), len(document) // SAMPLED_PAGES + 1):
         with closing(document[index]) as page:
             lines = lines_on(page)
@@ -148,7 +142,6 @@ def _sample_passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
 
 
 def _foreign_lines(document: pdfium.PdfDocument) -> Iterator[Passage]:
-    """Yield the lines that have letters unknown in Vietnamese, which suggest an old font."""
     for index in range(len(document)):
         with closing(document[index]) as page:
             lines = page.get_textpage().get_text_range().splitlines()
@@ -156,7 +149,6 @@ def _foreign_lines(document: pdfium.PdfDocument) -> Iterator[Passage]:
 
 
 def _title(mark: pdfium.PdfBookmark) -> str:
-    """Return a bookmark's title, tidied and shortened, or "" if it cannot be decoded."""
     try:
         return " ".join(mark.get_title().replace("\0", "").split())[:200]
     except UnicodeError:

@@ -23,7 +23,6 @@ MAP_PIXELS = 5000  # more than A3 has at 300 dpi
 
 
 def bind(source: IO[bytes], target: IO[bytes]) -> None:
-    """Write a PDF with one page for each sheet of a picture file."""
     Image.MAX_IMAGE_PIXELS = None  # ours is checked for each sheet, after a JPEG is scaled down
     source.seek(0)
     with open_image(source, "TIFF") as photo, pdfium.PdfDocument.new() as bound:
@@ -79,7 +78,6 @@ def _on_paper(sheet: Image.Image, pixels: int) -> Image.Image:
 
 
 def _add_page(bound: pdfium.PdfDocument, sheet: Image.Image, points: float) -> None:
-    """Append a sheet to the PDF as a JPEG, on a page whose long side has this many points."""
     width, height = (side * points / max(sheet.size) for side in sheet.size)
     sheet.save(content := BytesIO(), "JPEG", quality=88)
     content.seek(0)

@@ -49,7 +49,6 @@ def picture_page(
 
 
 def copy_mark() -> bytes:
-    """Return the line that heads each page of a copy, as a PDF."""
     pdf = _blank_pdf(420, MARK_HEIGHT)
     pdf.set_text_color(170, 0, 0)
     pdf.text((pdf.w - pdf.get_string_width(MARK)) / 2, MARK_HEIGHT - 3, MARK)
@@ -57,7 +56,6 @@ def copy_mark() -> bytes:
 
 
 def _join_tiles(tiles: list[list[bytes]]) -> Image.Image:
-    """Paste rows of equally large pictures together into one."""
     width, height = Image.open(BytesIO(tiles[0][0])).size
     picture = Image.new("RGB", (width * len(tiles[0]), height * len(tiles)))
     for y, row in enumerate(tiles):

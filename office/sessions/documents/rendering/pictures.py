@@ -16,18 +16,15 @@ def scale_for(width: float, height: float) -> float:
 
 
 def paper_of(grey: Image.Image) -> int:
-    """Return the shade of a page's paper."""
     return max(range(255, 127, -1), key=grey.histogram().__getitem__)
 
 
 def dark(grey: Image.Image) -> Image.Image:
-    """Return a mask of the ink."""
     limit = paper_of(grey) * 0.7
     return grey.point(lambda shade: 255 * (shade < limit))
 
 
 def colour_mask(picture: Image.Image, least: int) -> Image.Image:
-    """Return a mask of the coloured pixels: those whose channels differ by `least` or more."""
     red, green, blue = picture.split()
     most = ImageChops.lighter(ImageChops.difference(red, green), ImageChops.difference(red, blue))
     return most.point(lambda difference: 255 * (difference >= least))

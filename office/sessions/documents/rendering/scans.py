@@ -1,7 +1,6 @@
 """Decides whether a page needs OCR, and joins what OCR reads with the page's own text.
 
-A text layer is the invisible text that a scanner's OCR lays over its picture. Print is ink in
-shapes of the size of letters or words.
+Print is ink in shapes of the size of letters or words.
 """
 
 import re
@@ -24,7 +23,6 @@ _GARBLED = re.compile("[\ufffd\ue000-\uf8ff]")
 
 
 def is_garbled(lines: list[Line]) -> bool:
-    """Return whether over a quarter of the words have letters that could not be decoded."""
     words = _words(lines)
     return sum(bool(_GARBLED.search(word)) for word in words) > len(words) / 4
 

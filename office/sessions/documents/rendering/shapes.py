@@ -19,7 +19,6 @@ _END = itemgetter(1)
 
 
 def connected_areas(mask: Image.Image) -> Iterator[Area]:
-    """Yield the bounds of each shape from the top, by joining runs of ink in neighbouring rows."""
     pixels, width = mask.tobytes(), mask.width
     rows = [
         [run.span() for run in _INK.finditer(pixels[start : start + width].rstrip(b"\0"))]
@@ -32,7 +31,6 @@ def connected_areas(mask: Image.Image) -> Iterator[Area]:
 
 
 def _take_shape(rows: list[list[tuple[int, int]]], y: int, run: tuple[int, int]) -> Area:
-    """Remove from `rows` all ink that is connected to one run, and return its bounds."""
     shape = [(y, *run)]
     for at, left, right in shape:  # which grows
         for near in (at - 1, at + 1):

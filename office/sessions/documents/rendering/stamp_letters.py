@@ -1,7 +1,6 @@
 """Finds a secrecy stamp on a picture by the shape of its letters, in any ink and frame or none.
 
-The stamp ends in "MẬT" (secret). A shape is a connected patch of ink, and a cut is the cropped
-picture of one line.
+The stamp ends in "MẬT" (secret).
 """
 
 from itertools import islice, pairwise
@@ -33,7 +32,6 @@ class Lettering:
         self.suspects = dict(islice(likely, MOST_READ))
 
     def has_stamp(self, texts: list[str]) -> bool:
-        """Return whether one of the suspects, read as `texts`, is a stamp."""
         read = _with_texts([*self.suspects], texts)
         boxes = [line for line in read if has_stamp([[line]], recognised=True)]
         # Its neighbours tell a stamp from "BÍ / MẬT" on two lines, or from the head of a column.
@@ -44,7 +42,6 @@ class Lettering:
 
 
 def _lines(shapes: list[Box]) -> list[Box]:
-    """Join shapes of a similar height that follow each other."""
     ended: list[list[Box]] = []
     growing: list[list[Box]] = []
     for shape in sorted(
@@ -61,18 +58,15 @@ def _lines(shapes: list[Box]) -> list[Box]:
 
 
 def _reaches(last: Box, shape: Box) -> bool:
-    """Return whether a shape is near enough to the right of a line's last one to join it."""
     return shape.left - last.right < 1.8 * last.height
 
 
 def _follows(last: Box, shape: Box) -> bool:
-    """Return whether a shape is the next letter after `last`: near it, and of similar height."""
     is_inside = shape.right <= last.right  # then `last` is a frame
     return not is_inside and _reaches(last, shape) and 0.45 < shape.height / last.height < 2.2
 
 
 def _is_neighbour(line: Box, stamp: Box) -> bool:
-    """Return whether another line stands beside, just above or just below a suspected stamp."""
     if line == stamp._replace(text=""):
         return False
     return line.is_level_with(stamp) or line.is_just_above(stamp) or stamp.is_just_above(line)
@@ -92,8 +86,6 @@ def _cut(grey: Image.Image, line: Box, shapes: list[Box]) -> Image.Image:
 
 
 def _slant(ink: Image.Image) -> int:
-    """Return the angle in degrees by which a line's picture must be turned to lie level."""
-
     def sharpness(degrees: int) -> int:
         level = ink.rotate(degrees, expand=True)
         rows = level.resize((1, level.height), Image.Resampling.BOX).tobytes()

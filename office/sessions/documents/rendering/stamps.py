@@ -53,14 +53,12 @@ def is_doubtful(lines: list[Line], recognised: bool = False) -> bool:
 
 
 def _marks(boxes: list[Box], recognised: bool) -> list[Box]:
-    """Return the lines that say nothing but a level of secrecy."""
     stamp = _RECOGNISED if recognised else _TYPED
     marks = (box for box in boxes if stamp.fullmatch(_bare(box.text)))
     return [box for box in marks if not _is_half_a_word(box, boxes)]
 
 
 def _is_in_the_text(mark: Box, boxes: list[Box]) -> bool:
-    """Return whether a line stands below a page's head, or next to another short entry."""
     if sum(box.bottom < mark.top for box in boxes) > HEAD_LINES:
         return True
     others = (box for box in boxes if box != mark and any(map(str.isalnum, box.text)))
@@ -102,19 +100,16 @@ def is_secret_watermark(text: str) -> bool:
 
 
 def is_framed_stamp(text: str) -> bool:
-    """Return whether what OCR has read in a frame or in coloured ink is a stamp."""
     letters = unicodedata.normalize("NFD", _bare(text)).encode("ascii", "ignore").decode()
     return bool(_FRAMED.fullmatch(letters))
 
 
 def _cells(lines: list[str]) -> list[str]:
-    """Split lines of plain text into table cells, at tabs, bars and wide spaces."""
     parts = (part.strip() for line in lines for part in _CELL_GAP.split(line))
     return [unicodedata.normalize("NFC", part) for part in parts if part]
 
 
 def _has_stamp_in_column(lines: list[str]) -> bool:
-    """Return whether these lines, set one below the other, contain a stamp."""
     return has_stamp(_as_column(lines))
 
 

@@ -45,7 +45,6 @@ class Tasks:
         return has_secret_watermark(self._source, type)
 
     def prepare(self, type: str) -> packages.PreparedPackage:
-        """Refuse a source that LibreOffice must not get, and remove its hidden content."""
         return packages.prepare(self._source, type)
 
     def unlock(self, password: str) -> bool:
@@ -53,17 +52,14 @@ class Tasks:
         return unlock(self._source, _emptied(self._made), password)
 
     def bind_photos(self) -> None:
-        """Convert a picture file to a PDF."""
         photos.bind(self._source, _emptied(self._made))
 
     def retype(self) -> None:
-        """Convert the flat OpenDocument that was made to Unicode, and write it over the source."""
         from office.sessions.documents.rendering.flat import retype
 
         retype(self._made, _emptied(self._source))
 
     def open(self, is_source: bool) -> Survey:
-        """Open the source, or else the PDF made from it, and return its overview."""
         self._is_source = is_source
         self._pdf = Pdf(self._source if is_source else self._made)
         return self._pdf.survey(every_page=not is_source)
@@ -73,11 +69,9 @@ class Tasks:
         return self._pdf.page(number, with_ocr)
 
     def conceals(self, number: int) -> tuple[bool, bool]:
-        """Return whether a page hides content, and whether its layout cuts some off."""
         return self._pdf.conceals(number)
 
     def may_hold_pictures(self) -> bool:
-        """Return whether the source's bytes suggest that it is or holds a picture."""
         with mmap.mmap(self._source.fileno(), 0, access=mmap.ACCESS_READ) as content:
             return bool(_PICTURE.search(content))
 
@@ -136,7 +130,6 @@ class Tasks:
         )
 
     def redraw_page(self, number: int) -> None:
-        """Replace a page of the cleaned copy by a new picture of it."""
         page = self._pdf.page(number, with_ocr=False)
         if not page.picture:
             raise UserError("pipeline.stamped_page", page=number)

@@ -1,8 +1,7 @@
 """Extracts the words that a PDF's page holds as text, in the order in which they were written.
 
 An index is a superscript or subscript, except in the parameter `index`, which numbers a letter of
-the page. `hidden` has the numbers of the letters to leave out. TCVN3 is an old Vietnamese font
-encoding.
+the page. `hidden` has the numbers of the letters to leave out.
 """
 
 import ctypes
@@ -36,8 +35,6 @@ _INDEX_SIZE, _LEAST_RISE, _LEAST_DROP = 0.8, 0.15, 0.05
 
 
 class _Setting(NamedTuple):
-    """The font, size and baseline of a letter."""
-
     font: str = ""
     size: float = 0
     baseline: float = 0
@@ -70,7 +67,6 @@ def lines_on(page: pdfium.PdfPage, hidden: frozenset[int] = frozenset()) -> list
 
 
 def passage_of(line: Line) -> Passage:
-    """Turn a line into a passage for the conversion of old fonts."""
     return Passage(tuple(Run(f"{_as_typed(word)} ", word.font) for word in line))
 
 
@@ -80,7 +76,6 @@ def _as_typed(word: Box) -> str:
 
 
 def in_unicode(lines: list[Line], sample: list[Passage]) -> list[Line]:
-    """Convert what is typed in old fonts; the `sample` of the document decides in doubt."""
     passages = [passage_of(line) for line in lines]
     converted = to_unicode([*sample, *passages])
     read = (
@@ -106,7 +101,6 @@ def upright_matrix(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
 
 
 def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> Iterator[Box]:
-    """Group a page's letters into words by the gaps between them."""
     letters: list[Box] = []
     settings: list[_Setting] = []
     for letter, gap, index in _letters(text, upright, hidden):
@@ -127,7 +121,6 @@ def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> I
 
 
 def _setting(text: object, index: int, upright: pdfium.PdfMatrix) -> _Setting:
-    """Return the font, size and baseline of the letter with this number."""
     x, y = ctypes.c_double(), ctypes.c_double()
     raw.FPDFText_GetCharOrigin(text, index, x, y)
     baseline = upright.on_point(x.value, y.value)[1]
@@ -135,7 +128,6 @@ def _setting(text: object, index: int, upright: pdfium.PdfMatrix) -> _Setting:
 
 
 def _word(letters: list[Box], settings: list[_Setting]) -> Box:
-    """Join letters, with their symbols and indices written as those of a Word file are."""
     word, base = join_boxes(letters, ""), max(settings, key=lambda setting: setting.size)
     pairs = zip(letters, settings, strict=True)
     written = "".join(
@@ -195,6 +187,5 @@ def _touches(first: Box, other: Box) -> bool:
 
 
 def _distance(first: Box, other: Box) -> float:
-    """Return the larger of the horizontal and the vertical gap between two boxes."""
     across = max(other.left - first.right, first.left - other.right)
     return max(across, other.top - first.bottom, first.top - other.bottom)

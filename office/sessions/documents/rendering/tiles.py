@@ -40,7 +40,6 @@ def tile_scale(size: tuple[float, float], lines: list[Line], objects: PageObject
 
 
 def _scan_scale(native: float, shown: float) -> float:
-    """Return the scale of the tiles of a large scanned page, or 0 if it is an ordinary sheet."""
     # Phones and converters save an A4 scan at a screen's resolution, which makes its page huge.
     is_ordinary = native < SCREEN_SCALE and native < 2.5 * shown
     return 0 if is_ordinary else min(native, MAP_SCALE)
@@ -66,7 +65,6 @@ def tiles_of(
 
 
 def _strip(page: pdfium.PdfPage, size: tuple[int, int], top: int, height: int) -> Image.Image:
-    """Render one horizontal strip of a page that has this size in pixels."""
     bitmap = pdfium.PdfBitmap.new_native(size[0], height, raw.FPDFBitmap_BGR)
     bitmap.fill_rect((255, 255, 255, 255), 0, 0, size[0], height)
     raw.FPDF_RenderPageBitmap(bitmap, page, 0, -top, *size, 0, raw.FPDF_ANNOT)

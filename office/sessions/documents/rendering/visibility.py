@@ -107,7 +107,6 @@ class Visibility:
         return self._find_hidden()
 
     def _find_hidden(self) -> list[Letter]:
-        """Return the letters that leave no ink, and the OCR words that lie over no print."""
         if not self._texts:
             return []
         recognised, ink = self.recognised_text(), dict[int, Image.Image]()
@@ -129,7 +128,6 @@ class Visibility:
             ]
 
     def _letters(self, text: pdfium.PdfTextPage) -> Iterator[Letter]:
-        """Yield the page's letters, each with the numbers of its object and its word."""
         parts = {bytes(self._parts[number].object.raw): number for number in self._texts}
         handle, word = text.raw, 0
         for number in range(min(text.count_chars(), MOST_LETTERS)):
@@ -208,7 +206,6 @@ class Visibility:
         return list(layers.values())
 
     def _crops_image(self) -> bool:
-        """Return whether the edge of the page cuts off a picture."""
         is_cropped = share_within(self._page.get_mediabox(), self._bounds) < 0.9
         least = 0.9 if is_cropped else 0.001
         rects = (self._parts[number].rect for number in self._images)
@@ -216,7 +213,6 @@ class Visibility:
 
     @cached_property
     def _covers(self) -> list[int]:
-        """The shapes and pictures that are drawn over a picture."""
         large = sorted(self._images, key=lambda n: -area_of(self._parts[n].rect))[:50]
         return [
             number
@@ -264,7 +260,6 @@ class Visibility:
         return is_print and lost.histogram()[255] >= LEAST_COVERED
 
     def _render_without(self, parts: Iterable[int]) -> Image.Image:
-        """Return the page in grey, with some of its parts left out."""
         key = tuple(parts)
         if key not in self._renderings:
             self._switch(key, on=False)
@@ -273,7 +268,6 @@ class Visibility:
         return self._renderings[key]
 
     def _switch(self, parts: Iterable[int], *, on: bool) -> None:
-        """Switch the drawing of some objects on or off."""
         for number in parts:
             raw.FPDFPageObj_SetIsActive(self._parts[number].object.raw, on)
 
@@ -281,11 +275,9 @@ class Visibility:
         return [number for number, part in enumerate(self._parts) if part.object.type == type]
 
     def _in_stamp(self, rect: Rect) -> bool:
-        """Return whether a good share of a rectangle lies in the area of a digital signature."""
         return any(share_within(rect, stamp) > 0.3 for stamp in self._stamps)
 
     def _in_pixels(self, rect: Rect) -> tuple[int, int, int, int]:
-        """Convert a rectangle in the file's coordinates to left, top, right and bottom pixels."""
         a, b, c, d, e, f = self._matrix
         left, bottom, right, top = rect
         x, x_end = a * left + c * top + e, a * right + c * bottom + e
@@ -306,7 +298,6 @@ def _is_significant(letter: str) -> bool:
 
 
 def _has_ink(pixels: bytes, size: tuple[int, int], area: tuple[int, int, int, int]) -> bool:
-    """Return whether a mask has a set pixel within an area."""
     width, height = size
     x, y, x_end, y_end = area
     if x < 0 or y < 0 or x_end > width or y_end > height:
@@ -315,17 +306,14 @@ def _has_ink(pixels: bytes, size: tuple[int, int], area: tuple[int, int, int, in
 
 
 def _outlines(grey: Image.Image, least: int) -> Image.Image:
-    """Return a mask of the edges whose contrast is at least `least`."""
     return _at_least(grey.filter(ImageFilter.FIND_EDGES), least)
 
 
 def _at_least(grey: Image.Image, least: int) -> Image.Image:
-    """Return a mask of the pixels whose value is at least `least`."""
     return grey.point([0] * least + [255] * (256 - least))
 
 
 def _cells(rect: Rect) -> list[tuple[int, int]]:
-    """Return the squares of size `CELL` that a rectangle touches."""
     left, bottom, right, top = (int(side // CELL) for side in rect)
     return [(x, y) for x in range(left, right + 1)[:200] for y in range(bottom, top + 1)[:200]]
 
@@ -337,7 +325,6 @@ def _lie_on_each_other(first: Rect, other: Rect) -> bool:
 
 
 def _is_thick(rect: Rect) -> bool:
-    """Return whether a rectangle is more than a thin line in both directions."""
     return min(rect[2] - rect[0], rect[3] - rect[1]) > RULE
 
 

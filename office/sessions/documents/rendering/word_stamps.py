@@ -2,9 +2,8 @@
 
 A watermark is printed as pale, slanted outlines, which a check of the pages misses too.
 
-A secrecy stamp, such as "MẬT", marks a state secret. A story is Word's name for one flow of text:
-the body, a header, a footer or a text box. A `Run` is text with its font's name, by which old
-Vietnamese encodings are decoded.
+A story is Word's name for one flow of text: the body, a header, a footer or a text box. A `Run` is
+text with its font's name, by which old Vietnamese encodings are decoded.
 """
 
 import re
@@ -53,7 +52,6 @@ def has_secret_watermark(file: IO[bytes], type: str) -> bool:
 
 
 def has_stamp_in_capitals(package: Package, *, sure: bool = False) -> bool:
-    """Return whether a DOCX shows a stamp, also if only its formatting makes the capitals."""
     paragraphs = paragraph_reader(package)
     parts = [*margins_of(package), as_printed(package.tree(package.main_part()))]
     stories = (story for part in parts for story in (part, *_text_boxes(part, paragraphs)))
@@ -63,9 +61,6 @@ def has_stamp_in_capitals(package: Package, *, sure: bool = False) -> bool:
 
 
 def _docx_watermarks(file: IO[bytes]) -> Iterator[Run]:
-    """Yield the texts of a DOCX's WordArt, and of the shapes and boxes in its headers
-    and footers.
-    """
     package = Package(ZipFile(file))
     margins = margins_of(package)
     for margin in margins:
@@ -82,7 +77,6 @@ def _docx_watermarks(file: IO[bytes]) -> Iterator[Run]:
 
 
 def _is_warped(shape: Element) -> bool:
-    """Return whether a shape bends its text, as WordArt does."""
     return child(shape, "bodyPr/prstTxWarp").get("prst", "textNoShape") != "textNoShape"
 
 
@@ -91,7 +85,6 @@ def _shape_text(shape: Element) -> Run:
 
 
 def _word_art(part: Element) -> Iterator[Run]:
-    """Yield the text and font of each VML WordArt shape in a part."""
     for path in find_nearest(part, "textpath"):
         font = _FONT.search(path.get("style", ""))
         yield Run(path.get("string", ""), font[1] if font else "")
@@ -104,7 +97,6 @@ def _text_boxes(story: Element, paragraphs: Paragraphs) -> Iterator[Element]:
 
 
 def _lines(story: Element, paragraphs: Paragraphs) -> list[str]:
-    """Return a story's lines, in capitals where a format shows them so."""
     passages = []
     for paragraph in find_nearest(story, "p"):
         spans = paragraphs.read(paragraph)
@@ -121,7 +113,6 @@ def _lines(story: Element, paragraphs: Paragraphs) -> list[str]:
 
 
 def _doc_watermarks(file: IO[bytes]) -> Iterator[Run]:
-    """Yield the texts of a DOC's WordArt."""
     from olefile import OleFileIO
 
     with OleFileIO(file) as container:
@@ -149,7 +140,6 @@ def _shape_texts(record: bytes, count: int) -> dict[int, str]:
 
 
 def _rtf_watermarks(file: IO[bytes]) -> Iterator[Run]:
-    """Yield the texts of an RTF's WordArt."""
     for text in _RTF_ART.findall(file.read()):
         yield Run(_RTF_LETTER.sub(_rtf_letter, re.sub("[\r\n]", "", text.decode("latin-1"))))
 
@@ -162,7 +152,6 @@ def _rtf_letter(escape: re.Match[str]) -> str:
 
 
 def _odt_watermarks(file: IO[bytes]) -> Iterator[Run]:
-    """Yield the texts of the shapes in an ODT's page styles, where its watermarks are."""
     return map(_shape_text, Package(ZipFile(file)).tree("styles.xml").iter("custom-shape"))
 
 

@@ -1,7 +1,6 @@
 """Lists a session's documents as JSON for tablets and desks. This list is called the shelf.
 
-`hub/client/documents/shelf.ts` has the matching types. A committee's meeting also lists the
-council's drafts that it appraises, that is, examines before the session.
+`hub/client/documents/shelf.ts` has the matching types.
 """
 
 from collections.abc import Mapping
@@ -40,7 +39,6 @@ FACTS = ("item", "kind", "day", "title", "body", "offline")
 
 
 def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, Any]:
-    """Return the documents that a reader has in a session as JSON, ordered by kind."""
     appraised = appraised_items(connection, session) if session in reader.private else {}
     # In the council's session a committee's members have the same texts as everybody else.
     allowed = readable_in_meeting(reader) if appraised else readable(reader)
@@ -79,7 +77,6 @@ def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[
 
 
 def describe_document(version: VersionDetails) -> dict[str, Any]:
-    """Return the facts of a version's document as JSON."""
     facts = {name: getattr(version, name) for name in FACTS}
     named = {"number": version.document_number, "first": version.first_issued}
     return {"id": version.document, **named, **facts}
@@ -88,7 +85,6 @@ def describe_document(version: VersionDetails) -> dict[str, Any]:
 def _withdrawal_reasons(
     connection: Connection, reader: Reader, listed: ColumnElement[bool]
 ) -> dict[int, str]:
-    """Return the reason for each listed version that was withdrawn from the reader, by its id."""
     reasons = select(versions.c.id, withdrawal_reason().label("because")).select_from(SHELF)
     query = reasons.where(withdrawn_from(reader), listed)
     return {row.id: row.because for row in connection.execute(query)}
@@ -100,7 +96,6 @@ def _document_entry(
     changes: Mapping[int, object],
     appraised: AppraisedItems,
 ) -> dict[str, Any]:
-    """Return the JSON of one document, given its versions."""
     listed_versions = [
         {name: getattr(row, name) for name in ("id", "number", "pages", "reason")}
         | {"opened": row.id in opened, "changes": changes.get(row.id)}

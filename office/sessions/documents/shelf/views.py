@@ -35,7 +35,6 @@ from office.sessions.documents.tables import VersionWithOutline, openings, pages
 
 @json_errors
 def shelf(request: PageRequest) -> Response:
-    """List the documents of the visitor's next session, or those of `?session=`."""
     reader = reader_of(request)
     session = reader.session or 0
     listed = shelf_of(request.db, reader, session)
@@ -44,7 +43,6 @@ def shelf(request: PageRequest) -> Response:
 
 @json_errors
 def version(request: PageRequest) -> Response:
-    """Respond with a version's table of contents and the sizes of its finished pages."""
     try:
         row = get_version(request)
     except UserError as error:
@@ -70,7 +68,6 @@ def version(request: PageRequest) -> Response:
 
 @json_errors
 def changes(request: PageRequest) -> Response:
-    """List where a version differs from the one issued before it."""
     row = get_version(request)
     return json_response(stored_places(request.site.office, row.id))
 
@@ -87,7 +84,6 @@ def thumbnail(request: PageRequest) -> Response:
 
 @json_errors
 def tile(request: PageRequest) -> Response:
-    """Respond with one tile of an enlarged page."""
     rendition = get_version(request).rendition
     digest = tile_digests(request.db, rendition, parse_id(request.path["page"])).get(
         request.path["tile"]
@@ -97,13 +93,11 @@ def tile(request: PageRequest) -> Response:
 
 @json_errors
 def words(request: PageRequest) -> Response:
-    """Respond with a page's words and their positions."""
     return compressed_json(request, _page_value(request, "paragraphs"))
 
 
 @json_errors
 def pdf(request: PageRequest) -> Response:
-    """Send the PDF of the version in the address."""
     row = get_version(request)
     if not row.pdf:
         raise NotFound
@@ -125,12 +119,10 @@ def opened(request: PageRequest) -> Response:
 
 
 def get_version(request: PageRequest) -> VersionWithOutline:
-    """Return the version in the address, if the visitor may read it."""
     return version_for(request.db, request.path["version"], findable(reader_of(request)))
 
 
 def _page_value(request: PageRequest, column: str) -> Any:
-    """Return one column of the page in the address, or raise NotFound."""
     key = {"rendition": get_version(request).rendition}
     result = request.db.scalar(
         select(pages.c[column]).filter_by(**key, number=parse_id(request.path["page"]))

@@ -33,14 +33,12 @@ class RulesForm(Form):
     invited = LongTextField("bodies.field_invited", longest=2000)
 
     def row(self) -> dict[str, object]:
-        """Return the form's values as a row of the table of the bodies' rules."""
         names = dict.fromkeys(line.strip() for line in self.invited.data.splitlines())
         switches = {name: self.data[name] == "yes" for name in SWITCHES}
         return {**self.data, **switches, "invited": "\n".join(filter(None, names))}
 
 
 def form_values(rules: BodyRules) -> dict[str, str]:
-    """Return the values with which `RulesForm` shows a body's rules."""
     values = {name: str(value) for name, value in asdict(rules).items()}
     switches = {name: "yes" if getattr(rules, name) else "no" for name in SWITCHES}
     return values | switches | {"invited": "\n".join(rules.invited)}

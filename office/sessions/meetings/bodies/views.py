@@ -32,7 +32,6 @@ def index(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save one body's rules and the settings of its meetings."""
     names = accounts.names(request.site.auth)
     schedule = request.site.sessions.schedule()
     parsed = parse_settings_form(request.form, request.user.language)

@@ -1,7 +1,4 @@
-"""Lists the units' names, to suggest who should act on a meeting's conclusion.
-
-A unit is an agency, committee or other body. The conclusion thus names it as the tasks do.
-"""
+"""Lists the units' names, to suggest who should act on a meeting's conclusion."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -14,7 +11,6 @@ from office.sessions.session.access import get_session
 
 
 def assignees(request: PageRequest) -> Response:
-    """Answer with the names of the units that have not been dissolved, as JSON."""
     get_session(request)
     exists = unit.c.last_day.is_(None) | (unit.c.last_day >= localtime(request.now).date())
     names = request.db.scalars(select(unit.c.name).where(exists).order_by(unit.c.id)).all()

@@ -19,7 +19,6 @@ NOON = "12:00"
 
 
 def sittings_outside(meeting: Meeting, session: Session) -> list[Sitting]:
-    """Return the sittings planned before the session's first day or after its last."""
     first, last = session.starts, session.ends or date.max.isoformat()
     dated = (sitting for sitting in meeting.sittings.values() if sitting.starts)
     return [sitting for sitting in dated if not first <= sitting.starts[:DAY] <= last]
@@ -44,7 +43,6 @@ def sitting_moves(meeting: Meeting, details: Mapping[str, str]) -> list[CorrectS
 
 
 def _move_command(sitting: Sitting, by: timedelta) -> CorrectSitting:
-    """Return the command that moves one sitting by some days and updates its title."""
     times = {"starts": sitting.starts, "ends": sitting.ends}
     details = {key: f"{_day(time) + by}{time[DAY:]}" for key, time in times.items() if time}
     title = update_title(sitting.title, sitting.starts, details["starts"])
@@ -58,7 +56,6 @@ def update_title(title: str, was: str, now: str) -> str:
     old, new = _day(was), _day(now)
 
     def redated(match: re.Match[str]) -> str:
-        """Return the new day written like the matched date, if that was the sitting's old day."""
         day, gap, month, year_gap, year = match.groups()
         if (int(day), int(month)) != (old.day, old.month):
             return match[0]
@@ -82,5 +79,4 @@ def update_title(title: str, was: str, now: str) -> str:
 
 
 def _day(time: str) -> date:
-    """Return the day of an ISO date or time."""
     return date.fromisoformat(time[:DAY])

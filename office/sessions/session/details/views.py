@@ -43,12 +43,10 @@ def item_keepers(*, begun: bool) -> frozenset[Role]:
 
 
 def may_correct_items(context: SessionContext) -> bool:
-    """Return whether the user may correct this session's agenda items."""
     return bool(context.roles & item_keepers(begun=has_begun(context.meeting)))
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form for the session, sitting or item that the query names."""
     context = get_session(request)
     part, id = _get_target(request)
     now = _stored_fields(context, part, id)
@@ -72,7 +70,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def correct(request: PageRequest) -> Response:
-    """Store what was changed on the form."""
     context = get_session(request)
     part, id = _get_target(request)
     was = _stored_fields(context, part, id)
@@ -113,7 +110,6 @@ def _refuse_promotion(request: PageRequest, context: SessionContext, changed: Fi
 
 
 def _get_target(request: PageRequest) -> tuple[str, str]:
-    """Return what the request is about: "sitting" or "item" with its id, or else "session"."""
     parameters = request.form or request.query
     return next(
         ((key, parameters[key]) for key in ("sitting", "item") if key in parameters),
@@ -122,7 +118,6 @@ def _get_target(request: PageRequest) -> tuple[str, str]:
 
 
 def _stored_fields(context: SessionContext, part: str, id: str) -> Fields:
-    """Return the form's fields as they are stored for the session, a sitting or an item."""
     meeting = context.meeting
     if part == "sitting":
         sitting = require_sitting(meeting, id)
@@ -143,7 +138,6 @@ def _stored_fields(context: SessionContext, part: str, id: str) -> Fields:
 
 
 def _correction(part: str, id: str, new: Fields, changed: Fields, reason: str) -> Command:
-    """Return the command for the `changed` fields of the session, a sitting or an item."""
     if part == "item":
         return _item_correction(id, changed, reason)
     if part == "session":
@@ -158,7 +152,6 @@ def _correction(part: str, id: str, new: Fields, changed: Fields, reason: str) -
 
 
 def _item_correction(id: str, changed: Fields, reason: str) -> ChangeItem:
-    """Return the command that changes these fields of an item."""
     kind = next((item_kind for item_kind in ItemKind if item_kind == changed.get("kind")), None)
     try:
         minutes = int(changed["minutes"] or 0) if "minutes" in changed else None

@@ -1,7 +1,6 @@
 """Assigns delegates to the rooms of the discussion groups, from a form or as a suggestion.
 
-A discussion group meets in a room of its own. A delegate group is the delegates of one
-constituency. A `Share` lists the delegate groups and single delegates assigned to one room.
+A `Share` lists the delegate groups and single delegates assigned to one room.
 """
 
 from collections import Counter
@@ -37,13 +36,10 @@ class GroupTotals(Struct, frozen=True, kw_only=True):
 
     @property
     def left(self) -> int:
-        """The number of delegates who have no group yet."""
         return self.delegates - self.shared
 
 
 class GroupStatus(Struct, frozen=True, kw_only=True):
-    """One discussion group: its room, its members, and the items it has discussed."""
-
     room: Room
     members: tuple[Person, ...]
     discussed: tuple[str, ...]
@@ -51,7 +47,6 @@ class GroupStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def stage(self) -> str:
-        """How far the group's discussion is, as part of a catalogue key."""
         if self.room.item is not None:
             return "under_way"
         if not self.discussed:
@@ -60,7 +55,6 @@ class GroupStatus(Struct, frozen=True, kw_only=True):
 
 
 def figures(meeting: Meeting) -> GroupTotals:
-    """Count the rooms, the delegates assigned to them, and the rooms that lack a leader."""
     rooms = [meeting.rooms[key] for key in group_rooms(meeting)]
     return GroupTotals(
         rooms=len(rooms),
@@ -72,7 +66,6 @@ def figures(meeting: Meeting) -> GroupTotals:
 
 
 def leads(meeting: Meeting) -> list[GroupStatus]:
-    """Return each group with its members, sorted by given name, and what it has discussed."""
     places, people = groups_places(meeting), told_apart(meeting)
     return [
         GroupStatus(
@@ -97,7 +90,6 @@ def leads(meeting: Meeting) -> list[GroupStatus]:
 
 
 def wanted(meeting: Meeting) -> int:
-    """Return how many rooms to suggest: one for each group discussion if several, else four."""
     kind, gone = ItemKind.GROUP_DISCUSSION, ItemStage.DROPPED
     items = [
         item for item in meeting.items.values() if item.kind is kind and item.stage is not gone
@@ -124,7 +116,6 @@ def new_rooms(meeting: Meeting, raw_value: str) -> list[Command]:
 
 
 def name_of(no: int) -> str:
-    """Return the name of the group with this number, as the import would name it."""
     return text("vi", "office.import.discussion_room_named", no=no)
 
 
@@ -165,7 +156,6 @@ def _chosen(meeting: Meeting, form: Mapping[str, str]) -> tuple[dict[str, str], 
 def _shares(
     rooms: Iterable[str], groups: Mapping[str, str], people: Mapping[str, str]
 ) -> tuple[Share, ...]:
-    """Return each room with the delegate groups and the single delegates assigned to it."""
     return tuple(
         Share(
             room=room,
@@ -203,7 +193,6 @@ def suggested(meeting: Meeting) -> tuple[Share, ...]:
 def _split_evenly(
     groups: Iterable[str], rooms: tuple[str, ...], sizes: Mapping[str, int]
 ) -> dict[str, str]:
-    """Return each delegate group's room, by cutting the list into runs of similar size."""
     whole, before = sum(sizes.values()), 0
     places: dict[str, str] = {}
     for group in groups:

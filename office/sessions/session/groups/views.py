@@ -35,7 +35,6 @@ def index(request: PageRequest) -> Response:
 
 
 def make(request: PageRequest) -> Response:
-    """Add the number of rooms that the form asks for."""
     context = get_session(request)
     try:
         run_commands(
@@ -47,7 +46,6 @@ def make(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Change a group's name, leader or secretary."""
     context = get_session(request)
     room = context.meeting.rooms.get(request.path["room"])
     if room is None:
@@ -61,7 +59,6 @@ def change(request: PageRequest) -> Response:
 
 
 def give_up(request: PageRequest) -> Response:
-    """Remove a group in which nothing has happened."""
     context = get_session(request)
     try:
         run_commands(request, context, GiveUpGroupRoom(room=request.path["room"]))
@@ -116,7 +113,6 @@ def _front(
 
 
 def _choices(meeting: Meeting, shares: tuple[Share, ...]) -> dict[str, object]:
-    """Return the people whom the forms offer, and the room of each group and delegate."""
     people = sorted(told_apart(meeting).values(), key=lambda person: sort_key(person.name))
     return {
         "people": people,
@@ -130,7 +126,6 @@ def _choices(meeting: Meeting, shares: tuple[Share, ...]) -> dict[str, object]:
 
 
 def _editable_fields(room: Room) -> tuple[str, str | None, str | None]:
-    """Return a room's name, leader and secretary, to detect a change made meanwhile."""
     return room.name, room.presiding, room.secretary
 
 

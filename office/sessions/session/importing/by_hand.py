@@ -1,9 +1,4 @@
-"""Makes a session's plan from a form, and carries people over from an earlier session.
-
-A plan is all that a session is created from: details, sittings, items, people and rooms. The roster
-is the council's dated register of delegates and posts. Respondents are the office holders who
-answer the delegates' questions.
-"""
+"""Makes a session's plan from a form, and carries people over from an earlier session."""
 
 from collections.abc import Container, Mapping
 from datetime import date, timedelta

@@ -1,7 +1,4 @@
-"""What an import changes in a stored session, in words: for the preview and for the shell.
-
-The plan is the session as the import would store it.
-"""
+"""What an import changes in a stored session, in words: for the preview and for the shell."""
 
 from functools import partial
 
@@ -31,7 +28,6 @@ def format_sitting(sitting: Sitting) -> str:
 def changes(
     differences: Differences, old: Meeting, plan: Plan, language: str
 ) -> dict[str, list[str]]:
-    """Return the changes line by line, under their headings."""
     new, t = after(old, plan), partial(text, language)
     item, describe = partial(_item, language), partial(_describe_change, language)
     lines = {
@@ -65,7 +61,6 @@ def changes(
 def _of_people(
     differences: Differences, old: Meeting, new: Meeting, language: str
 ) -> dict[str, list[str]]:
-    """Return the lines about the people who are added, removed or changed."""
     person, describe = partial(_person, language), partial(_describe_change, language)
     return {
         "people_added": [f"{entry.name} ({entry.id})" for entry in differences.people_added],
@@ -92,7 +87,6 @@ def _voting_only(meeting: Meeting, people: list[Person], other: Meeting) -> list
 
 
 def _describe_change(language: str, was: LabelledValues, now: LabelledValues) -> str:
-    """Return "label: old → new" for each value that differs."""
     return "; ".join(
         f"{text(language, key)}: {was[key] or '–'} → {now[key] or '–'}"
         for key in now
@@ -101,19 +95,16 @@ def _describe_change(language: str, was: LabelledValues, now: LabelledValues) ->
 
 
 def _detail(key: str, value: str) -> LabelledValues:
-    """Return one detail of the session, formatted, under the key of its label."""
     label = f"office.session_{key}" if key in ("name", "number", "kind") else f"office.{key}"
     return {label: format_iso_date(value) if key in ("starts", "ends") else value}
 
 
 def _chair(meeting: Meeting) -> str:
-    """Return the name of whoever presides in the hall, or a dash."""
     person = meeting.people.get(meeting.rooms[HALL].presiding or "")
     return person.name if person else "–"
 
 
 def _item(language: str, item: Item, meeting: Meeting) -> LabelledValues:
-    """Return what the preview compares of an item."""
     sitting, parent = meeting.sittings.get(item.sitting), meeting.items.get(item.parent or "")
     return {
         "office.item": item.title,
@@ -127,7 +118,6 @@ def _item(language: str, item: Item, meeting: Meeting) -> LabelledValues:
 
 
 def _person(language: str, person: Person, meeting: Meeting) -> LabelledValues:
-    """Return what the preview compares of a person."""
     group, room = meeting.groups.get(person.group or ""), meeting.rooms.get(person.room)
     return {
         "office.name": person.name,

@@ -1,8 +1,7 @@
 """Fills in what the files lack from a stored session: people, programme, name and seats.
 
-A plan is the session as it will be stored. The lender is the stored session whose list of people is
-reused. The roster is the council's dated register of delegates and posts. A `Placement` says which
-session the files update (`target`), and which tables they lack (`supplied`).
+A `Placement` says which session the files update (`target`), and which tables they lack
+(`supplied`).
 """
 
 from itertools import count
@@ -53,7 +52,6 @@ def _from_sessions(
     *,
     by_roster: bool,
 ) -> Plan:
-    """Return the plan with the people of `lender`, and with whatever it lacks from `before`."""
     if lender:
         plan = _with_people(plan, lender, by_roster=by_roster)
         if placed.lender != placed.target:
@@ -73,7 +71,6 @@ def _from_sessions(
 
 
 def with_profile(plan: Plan) -> Plan:
-    """Take council and venue from the council's profile where the plan has none."""
     profile = current_profile()
     if not profile.level:
         return plan
@@ -123,7 +120,6 @@ def _with_people(plan: Plan, lender: Meeting, *, by_roster: bool) -> Plan:
 
 
 def _with_guests(plan: Plan, before: Meeting) -> Plan:
-    """Return the plan with the stored guests and staff, if the file lists only delegates."""
     if not all(person.mandate for person in plan.people):
         return plan
     ids, taken = {person.id for person in plan.people}, {person.seat for person in plan.people}
@@ -136,7 +132,6 @@ def _with_guests(plan: Plan, before: Meeting) -> Plan:
 
 
 def _with_rooms(plan: Plan, before: Meeting) -> Plan:
-    """Return the plan with the stored rooms, if the file names no room but the hall."""
     if len(plan.rooms) > 1:
         return plan
     groups, ids = (
@@ -155,7 +150,6 @@ def _with_rooms(plan: Plan, before: Meeting) -> Plan:
 
 
 def _with_programme(plan: Plan, before: Meeting) -> Plan:
-    """Return the plan with the stored details, sittings, items and questioning."""
     ids, questioning = {person.id for person in plan.people}, before.questioning
     holders = {key: holder for key, holder in questioning.office_holders.items() if key in ids}
     holders |= {holder.person: holder for holder in plan.office_holders}

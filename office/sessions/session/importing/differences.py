@@ -1,7 +1,4 @@
-"""What a plan would change in a stored session.
-
-A plan is the session as an import would store it: details, sittings, items, people and rooms.
-"""
+"""What a plan would change in a stored session."""
 
 from collections.abc import Iterable
 from difflib import SequenceMatcher
@@ -27,8 +24,6 @@ UNLISTED = "office.diff_unlisted"  # storing changes something that has no line 
 
 
 class Differences(Struct, frozen=True):
-    """What replacing a session's plan would change, in the order of the new one."""
-
     details: tuple[tuple[str, str, str], ...] = ()  # which, as stored, as in the file
     sittings: tuple[tuple[Sitting, Sitting], ...] = ()
     sittings_added: tuple[str, ...] = ()
@@ -46,12 +41,10 @@ class Differences(Struct, frozen=True):
 
     @property
     def count(self) -> int:
-        """Return how many things are different."""
         return sum(len(getattr(self, field)) for field in self.__struct_fields__)
 
 
 def after(before: Meeting, plan: Plan) -> Meeting:
-    """Return a session as it would be under the plan."""
     return SessionPlanned(plan=plan).apply(before, Stamp(before.number, before.at, HUB_ACTOR))
 
 
@@ -61,7 +54,6 @@ def changes_nothing(before: Meeting, plan: Plan) -> bool:
 
 
 def differences(before: Meeting, plan: Plan) -> Differences:
-    """Return what is new, gone and changed."""
     new = after(before, plan)
     found = replace(
         _with_items(_of_convening(before, plan), before, new),
@@ -94,7 +86,6 @@ def resolved_differences(result: Differences, match: MatchResult) -> Differences
 
 
 def _of_convening(before: Meeting, plan: Plan) -> Differences:
-    """Return the differences in the session's details, its sittings and its rooms."""
     details = (
         (key, getattr(before.session, key), getattr(plan.session, key)) for key in OF_SESSION
     )
@@ -113,7 +104,6 @@ def _of_convening(before: Meeting, plan: Plan) -> Differences:
 
 
 def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
-    """Return the name, leaders and members of each room but the hall, for comparing."""
     return {
         (
             room.name,
@@ -125,7 +115,6 @@ def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
 
 
 def _with_items(result: Differences, before: Meeting, then: Meeting) -> Differences:
-    """Return `result` with the items that are added, removed, changed or moved."""
     old, new = ([meeting.items[key] for key in meeting.agenda] for meeting in (before, then))
     stayed, moved = pair_titles([item.title for item in old], [item.title for item in new])
     pairs = [(old[was], new[now]) for now, was in sorted((stayed | moved).items())]
@@ -169,6 +158,5 @@ def pair_titles(old: list[str], new: list[str]) -> tuple[dict[int, int], dict[in
 
 
 def _reworded(old: str, new: str) -> bool:
-    """Say whether two titles share at least half of their words."""
     was, now = set(old.casefold().split()), set(new.casefold().split())
     return 2 * len(was & now) >= len(was | now)

@@ -1,8 +1,4 @@
-"""Lists the sessions that an import can use, and stores a plan as a session.
-
-A plan is all that a session is created from. An outline is the summary of a stored session. The
-roster is the council's dated register of delegates.
-"""
+"""Lists the sessions that an import can use, and stores a plan as a session."""
 
 import logging
 
@@ -61,7 +57,6 @@ def store(request: PageRequest, plan: Plan, target: SessionContext | None, file:
 
 
 def after_storing(request: PageRequest, number: int, path: str) -> Response:
-    """Redirect to a stored session's page, or say why its creator cannot open it."""
     person, site = request.session.person, request.site
     standing = accounts.standing_roles(site.auth, person)
     if site.sessions.schedule().roles_in(person, number, standing) & ORGANIZERS:
@@ -70,7 +65,6 @@ def after_storing(request: PageRequest, number: int, path: str) -> Response:
 
 
 def _create(request: PageRequest, plan: Plan) -> int:
-    """Create a session with the council's rules, and return its number."""
     rules = get_or_create_council_rules(request)
     command = PlanSession(plan=replace(plan, settings=rules.settings, rules=rules.rules))
     number = request.site.sessions.make(command_context(request), command, command_id(request))
@@ -87,7 +81,6 @@ def mark_plan(request: PageRequest, plan: Plan) -> Plan:
 
 
 def council_session(request: PageRequest) -> Meeting | None:
-    """Return the council's current session, whose staff a new one keeps, or None."""
     number = request.site.sessions.schedule().council
     if number is None:
         return None
@@ -112,7 +105,6 @@ def roster_days(request: PageRequest) -> RosterDays:
 
 
 def open_to(request: PageRequest) -> dict[int, Outline]:
-    """Return the sessions into which the user may import, the latest first."""
     outlines = request.site.sessions.outlines()
     return {
         number: outlines[number]

@@ -1,9 +1,4 @@
-"""Decides which stored session an import updates, and what it must take from stored ones.
-
-A reading is what was parsed from the files, with its problems; the plan is that in the form in
-which it is stored. The lender is the stored session whose people are reused if the files list no
-delegates. The roster, the council's dated register of delegates, can supply them instead.
-"""
+"""Decides which stored session an import updates, and what it must take from stored ones."""
 
 import re
 from collections.abc import Mapping
@@ -56,7 +51,6 @@ class Placement(Struct, frozen=True):
 
     @property
     def birth_years(self) -> dict[str, str]:
-        """The delegates' years of birth, by their ids in the file."""
         rows = self.reading.plan.delegates
         return {row.id: str(row.birth_year) for row in rows if row.birth_year}
 
@@ -162,7 +156,6 @@ def lists_offered(stored: Mapping[int, Outline], day: str = "") -> list[int]:
 
 
 def _lacking(reading: Reading, target: Outline | None) -> tuple[str, ...]:
-    """Return the tables that the files lack and that the updated session supplies."""
     read = reading.plan
     if target is None:
         return ()

@@ -2,9 +2,8 @@
 
 The slow steps run in a child process, and only after their input has changed.
 
-`work` is the state of the import in progress. A plan is the session as it would be stored. The
-`target` is the stored session that it replaces, and the `lender` the one whose people it reuses.
-`before` is the target, or else the council's current session.
+The `target` is the stored session that it replaces, and the `lender` the one whose people it
+reuses. `before` is the target, or else the council's current session.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -56,8 +55,6 @@ FEW_COMPARISONS = 1000  # of names: quicker than starting a process
 
 
 class PreparedImport(NamedTuple):
-    """The plan to be stored, the sessions related to it, and any reason to refuse it."""
-
     work: ImportState
     plan: Plan
     target: SessionContext | None
@@ -69,12 +66,10 @@ class PreparedImport(NamedTuple):
 
     @property
     def stored_convener(self) -> Convener | None:
-        """What the Office has stated about the session that would be replaced."""
         return self.target.meeting.convener if self.target else None
 
     @property
     def convener(self) -> Convener | None:
-        """The convener that the session would have after storing."""
         chosen = self.work.convener
         return self.stored_convener if chosen is None else parse_convener(chosen)
 
@@ -98,7 +93,6 @@ class PreparedImport(NamedTuple):
 
 
 def memory(request: PageRequest) -> LayoutStore:
-    """Return the store that remembers how the columns of earlier imports were understood."""
     return LayoutStore(request.site.auth.engine, KIND)
 
 
@@ -135,7 +129,6 @@ def read_again(
 
 
 def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
-    """Return what storing the work, as it was read last, would do."""
     placed = work.placed
     target = get_session_by_number(request, placed.target) if placed.target else None
     if target and placed.lender == placed.target:
@@ -168,7 +161,6 @@ def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
 
 
 def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None:
-    """Return why the import cannot be stored: an opened session, a wrong plan or new rights."""
     if prepared.target and outline_of(prepared.target.meeting).begun:
         return UserError("session_begun")
     try:
@@ -186,7 +178,6 @@ def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None
 def find_doubts[ImportStateT: ImportState](
     work: ImportStateT, existing_persons: Sequence[ExistingPerson]
 ) -> ImportStateT:
-    """Return the import with its doubts: the rows that may or may not be a known person."""
     plan, years = work.placed.plan, work.placed.birth_years
     mark = fingerprint_of((plan.people, plan.groups, years, existing_persons))
     if mark == work.doubted_for:

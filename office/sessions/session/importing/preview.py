@@ -1,7 +1,4 @@
-"""Renders the page on which a clerk checks an imported session before it is stored.
-
-The roster is the council's dated register of delegates.
-"""
+"""Renders the page on which a clerk checks an imported session before it is stored."""
 
 from msgspec.structs import replace
 from starlette.responses import Response
@@ -31,7 +28,6 @@ MOST_OFFERED = 12  # sessions to be replaced, the latest; any other is opened fi
 def preview_page(
     request: PageRequest, prepared: PreparedImport, error: UserError | None = None
 ) -> Response:
-    """Show what was read, the questions about unclear rows, and what would be stored."""
     work, plan, language = prepared.work, prepared.plan, request.user.language
     reading, stored = work.placed.reading, open_to(request)
     waiting = [number for number, outline in stored.items() if not outline.begun][:MOST_OFFERED]
@@ -62,7 +58,6 @@ def preview_page(
 
 
 def _membership(request: PageRequest, prepared: PreparedImport) -> dict[str, object]:
-    """Return the preview's values on who convenes the session, and who leaves or joins."""
     now = {person.id: person.name for person in prepared.plan.people if person.mandate}
     new = Outline(session=prepared.plan.session, delegates=len(now), convener=prepared.convener)
     number, before = prepared.work.placed.target, prepared.before
@@ -85,7 +80,6 @@ def _membership(request: PageRequest, prepared: PreparedImport) -> dict[str, obj
 
 
 def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
-    """Return the names of the delegates who are in only one of the plan and the roster."""
     day = prepared.work.placed.roster_day
     if day is None or prepared.match.open:
         return []
@@ -96,7 +90,6 @@ def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
 def _changes(
     prepared: PreparedImport, contacts: list[ContactChange], language: str
 ) -> dict[str, object]:
-    """Return the preview's values on what changes in the updated session, if there is one."""
     if prepared.target is None or not prepared.work.placed.reading.acceptable:
         return {"differences": None}
     old = prepared.target.meeting

@@ -1,8 +1,4 @@
-"""Carries staff and settings into an imported session, and limits the roles that it may grant.
-
-A plan is the session as it will be stored; `before` is the stored session that it replaces or
-follows.
-"""
+"""Carries staff and settings into an imported session, and limits the roles that it may grant."""
 
 from collections.abc import Iterable
 
@@ -69,7 +65,6 @@ def retained_staff(plan: Plan, before: Meeting) -> tuple[Person, ...]:
 
 
 def fits(seats: SeatPlan, people: Iterable[Person]) -> bool:
-    """Say whether everybody's seat is on the plan."""
     known = {seat.id for seat in seats.seats}
     return bool(known) and all(person.seat in known for person in people if person.seat)
 

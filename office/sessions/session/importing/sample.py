@@ -2,7 +2,6 @@
 
 
 def blank_xlsx(language: str) -> bytes:
-    """Return the workbook to fill in."""
     from office.sessions.session.reading.template import template_xlsx
 
     return template_xlsx(language=language)

@@ -1,8 +1,4 @@
-"""The pages that import a session: upload the files, review and correct them, then store.
-
-`work` is the state of the import in progress. A doubt is a row that may or may not be a known
-person. The roster is the council's dated register of delegates.
-"""
+"""The pages that import a session: upload the files, review and correct them, then store."""
 
 from msgspec.structs import replace
 from starlette.responses import Response
@@ -65,13 +61,10 @@ ANSWER = "who-"
 
 
 class ImportPages:
-    """The import's pages, which share the uploaded files."""
-
     def __init__(self) -> None:
         self.uploads = ParsedUploads(KIND, ImportState, DAY)
 
     def hand_in(self, request: PageRequest) -> Response:
-        """Read files and keep what was understood; nothing is stored yet."""
         files, wanted = (
             handed_in(request),
             _parse_session_number(request.form.get("session", "")) or None,
@@ -87,7 +80,6 @@ class ImportPages:
         )
 
     def preview(self, request: PageRequest) -> Response:
-        """Show every question and problem by its row, and what would be stored."""
         work = kept = self.uploads.find(request).read
         if "session" in request.query:
             work = replace(work, wanted=_parse_session_number(request.query["session"]))
@@ -149,18 +141,15 @@ class ImportPages:
 
 
 def index(request: PageRequest) -> Response:
-    """Show the field for the file, and the form for a session without one."""
     return _front(request)
 
 
 def template(request: PageRequest) -> Response:
-    """Download the blank workbook."""
     name = "mau-ky-hop.xlsx" if request.user.language == "vi" else "session-template.xlsx"
     return download(request, make_file(sample.blank_xlsx, request.user.language), name)
 
 
 def _is_listed(request: PageRequest, plan: Plan) -> bool:
-    """Say whether another form has made a session of this name and day."""
     with request.site.auth.engine.connect() as connection:
         created_by_form = meeting_of(connection, command_id(request))
     return any(
@@ -172,7 +161,6 @@ def _is_listed(request: PageRequest, plan: Plan) -> bool:
 
 
 def write_down(request: PageRequest) -> Response:
-    """Create a session from the form that is filled in by hand, without a file."""
     chosen = request.form.get("people", "roster" if roster_days(request).spans else "")
     try:
         before = lender_session(request, int(chosen)) if chosen.isdecimal() else None
@@ -228,7 +216,6 @@ def _front(
 
 
 def handed_in(request: PageRequest) -> list[tuple[str, bytes]]:
-    """Return the name and content of each uploaded file, of pasted text, or of the sample."""
     if "sample" in request.form and request.site.mark() is Mark.DEMONSTRATION:
         return demo_hooks().session_files()
     files = [(upload.name[:200], upload.content) for upload in request.uploads if upload.name]
@@ -243,13 +230,11 @@ def _parse_session_number(raw_value: str) -> int:
 
 
 def answers_in(request: PageRequest, work: ImportState) -> dict[str, str]:
-    """Return the known person whom the form chose for each doubtful row."""
     rows = (doubt.row for doubt in work.doubts if ANSWER + doubt.row in request.form)
     return {row: request.form[ANSWER + row] for row in rows}
 
 
 def _with_form_values(request: PageRequest, work: ImportState) -> ImportState:
-    """Return the import with the corrections, answers and choices of the preview's form."""
     form, placed = request.form, work.placed
     shown_for = form.get("was:session", str(placed.target))
     chosen = _parse_session_number(form.get("session", shown_for))
@@ -275,7 +260,6 @@ def _with_form_values(request: PageRequest, work: ImportState) -> ImportState:
 
 
 def _apply_action(request: PageRequest, work: ImportState) -> ImportState:
-    """Carry out the buttons that forget a remembered layout or remove the last file."""
     action, subject = parse_action(request.form)
     if action == "forget":
         memory(request).forget(reused_signatures(work.placed.reading.review))

@@ -2,7 +2,7 @@
 
 An equal name needs evidence beside it: an equal date of birth, or an unchanged group or post in the
 same term of office. Without either, the row becomes a `Doubt`: a question that the clerk answers on
-the import's preview. A plan is the session that was read from the file.
+the import's preview.
 """
 
 import re
@@ -37,8 +37,6 @@ _TRAITS: tuple[Callable[[Person], Hashable], ...] = (
 
 
 class Facts(Struct, frozen=True):
-    """The details that the clerk sees of one person when deciding who a row means."""
-
     name: str = ""
     born: str = ""
     title: str = ""
@@ -174,7 +172,6 @@ def match_people(
 
 
 def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
-    """Return the plan with a year of birth for each person who has no full date."""
     people = (replace(person, born=person.born or years.get(person.id)) for person in plan.people)
     return replace(plan, people=tuple(people))
 
@@ -182,7 +179,6 @@ def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
 def _existing(
     person: Person, groups: Collection[Group], term: str, *, listed: bool
 ) -> ExistingPerson:
-    """Return a known person with their description and facts."""
     name = f"{person.name} ({person.id})"
     facts = _facts(name, person, groups, term)
     return ExistingPerson(person, _described(name, person, groups), listed, facts=facts)
@@ -195,14 +191,12 @@ def _facts(name: str, person: Person, groups: Iterable[Group], term: str) -> Fac
 
 
 def _describe_row(row: Person, plan: Plan) -> str:
-    """Describe a row without its id and seat, which may have been generated."""
     same = [person for person in plan.people if person.name == row.name]
     which = f" ({same.index(row) + 1}/{len(same)})" if len(same) > 1 else ""
     return _described(row.name + which, replace(row, seat=None), plan.groups)
 
 
 def _described(name: str, person: Person, groups: Iterable[Group]) -> str:
-    """Return a name with the birth date, title, group and seat, as one line."""
     facts = _facts(name, person, groups, "")
     return " · ".join(filter(None, (name, facts.born, facts.title, facts.group, person.seat)))
 
@@ -219,7 +213,6 @@ def _group_by(
 def _certain_matches(
     rows: Iterable[Person], existing_persons: Sequence[ExistingPerson]
 ) -> dict[str, str]:
-    """Map the ids of rows to those of known people, where there is evidence for the match."""
     by_name: dict[Hashable, list[ExistingPerson]] = defaultdict(list)
     for known in existing_persons:
         by_name[comparable_name(known.person.name)].append(known)
@@ -275,7 +268,6 @@ def _by_place(rows: list[Person], people: list[Person]) -> dict[str, str]:
 
 
 def _born_apart(row: Person, person: Person) -> bool:
-    """Return whether two dates of birth contradict each other."""
     return compare_births(row.born, person.born) is Evidence.DIFFERENT
 
 
@@ -292,7 +284,6 @@ def _post(person: Person) -> Hashable:
 def _doubts(
     plan: Plan, sure: Mapping[str, str], free: Sequence[ExistingPerson]
 ) -> tuple[Doubt, ...]:
-    """Return a doubt for each unmatched row whose name resembles that of an unmatched person."""
     plain = [fold(existing_person.person.name) for existing_person in free]
     doubts = []
     for row in (person for person in plan.people if person.id not in sure):
@@ -364,8 +355,6 @@ def _new_ids(rows: Sequence[str], existing_persons: Sequence[ExistingPerson]) ->
 
 
 def _with_ids(plan: Plan, ids: Mapping[str, str]) -> Plan:
-    """Return the plan with every mention of a person changed to their new id."""
-
     def optional_id(id: str | None) -> str | None:
         return id and ids.get(id, id)
 

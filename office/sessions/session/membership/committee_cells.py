@@ -27,8 +27,6 @@ _MAX_NAME_PIECES = 5
 
 
 class Entry(NamedTuple):
-    """One part of a cell, with the committee and the post that it names."""
-
     written: str
     committee: str  # empty if the words name none
     post: str  # empty if the cell states none
@@ -41,7 +39,6 @@ def read_cell(cell: str, bodies: Mapping[str, str], council: str) -> list[Entry]
 
 
 def split_post(written: str) -> tuple[str, str]:
-    """Return the post, and the other words normalised as a committee's name."""
     words = " ".join(_FILLER.sub("", normalize_text(written)).split())
     post = ""
     if match := _POST_AT_EDGE.search(words):

@@ -62,12 +62,10 @@ class CommitteeQuestions:
                 self.findings.problems.append(problem)
 
     def _known(self) -> dict[str, str]:
-        """Return the names of the usual committees and the council's own, by normalised key."""
         own = (name for name, kind in self.bodies.items() if kind == "committee")
         return {committee_key(name): name for name in (*COMMITTEES, *own)}
 
     def _ask(self, row: SeenRow, entry: Entry) -> str:
-        """Ask which committee an entry means, and return its name, or nothing if it is skipped."""
         known = self._known()
         key = committee_key(split_post(entry.written)[1])
         nearest = get_close_matches(key, known, len(known), 0)

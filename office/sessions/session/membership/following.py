@@ -1,9 +1,4 @@
-"""Keeps the delegates of a council's unopened session equal to the roster on its day.
-
-The roster is the council's dated register of delegates and posts. A plan is a session's details,
-agenda and people, which are replaced as a whole. Respondents are the office holders who answer the
-delegates' questions; a leaver is a delegate who is no longer on the roster.
-"""
+"""Keeps the delegates of a council's unopened session equal to the roster on its day."""
 
 import secrets
 from collections.abc import Iterable
@@ -41,7 +36,6 @@ from office.sessions.session.membership.rules import delegate_of
 
 
 def is_councils(schedule: Schedule, number: int) -> bool:
-    """Return whether a meeting is the whole council's, even if it has no delegates yet."""
     outline = schedule.outlines[number]
     if outline.convener:
         return outline.convener is Convener.COUNCIL
@@ -84,7 +78,6 @@ def followed_roster(site: Site, number: int) -> Roster | None:
 
 
 def is_behind(site: Site, number: int) -> bool:
-    """Say whether a session differs from the roster that it follows, without loading it."""
     roster = followed_roster(site, number)
     if roster is None:
         return False
@@ -130,7 +123,6 @@ def refuse_off_roster(site: Site, number: int, meeting: Meeting, person: Person)
 
 
 def sketch_of(site: Site, number: int) -> Meeting | None:
-    """Return a session as it is loaded, or else a partial copy that has its people."""
     if loaded := site.sessions.meetings().get(number):
         return loaded
     with site.auth.engine.connect() as connection:
@@ -138,25 +130,21 @@ def sketch_of(site: Site, number: int) -> Meeting | None:
 
 
 def _respondent_rows(site: Site, number: int) -> list[Row]:
-    """Return the journal's events from which a session's people and respondents are read."""
     with site.auth.engine.connect() as connection:
         return read_respondent_rows(connection, number)
 
 
 def _with_names(site: Site, roster: Roster) -> Roster:
-    """Return the roster with the names of all accounts added."""
     return replace(roster, names={**accounts.names(site.auth), **roster.names})
 
 
 def _newer_plan(site: Site, meeting: Meeting, roster: Roster, rows: list[Row]) -> Plan | None:
-    """Return the plan that the roster asks for, unless the session has it already."""
     plan = _plan_by_roster(meeting, _with_names(site, roster), respondents_in(rows))
     same_respondents = set(plan.office_holders) == set(meeting.questioning.office_holders.values())
     return None if same_respondents and not _differing(meeting, plan) else plan
 
 
 def _plan_by_roster(meeting: Meeting, roster: Roster, earlier: Iterable[OfficeHolder] = ()) -> Plan:
-    """Return the plan that a session would have with the roster's delegates and respondents."""
     plan, groups = plan_of_meeting(meeting), meeting.questioning.groups
     by_hand = [
         group
@@ -223,7 +211,6 @@ def _differing(meeting: Meeting, after: Plan) -> set[str]:
 
 
 def _delegates(plan: Plan) -> set[tuple[Delegate, bool]]:
-    """Return each delegate with whether they are suspended."""
     people = ((reinstate(person), bool(person.suspended)) for person in plan.people)
     return {
         (delegate_of(person, plan), suspended) for person, suspended in people if person.mandate

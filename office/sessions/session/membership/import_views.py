@@ -1,8 +1,4 @@
-"""Imports a list of delegates into the roster, after a preview of who is new, changed or gone.
-
-The roster is the council's dated register of delegates. `work` is the state of the import in
-progress, and its doubts are the rows that may or may not be a known person.
-"""
+"""Imports a list of delegates into the roster, after a preview of who is new, changed or gone."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -62,8 +58,6 @@ class ListImportState(ImportState, frozen=True, kw_only=True):
 
 
 class Preview(NamedTuple):
-    """What saving an imported list would change in the roster."""
-
     work: ListImportState
     term: Term  # with the id 0 if saving would begin the first term
     match: MatchResult
@@ -81,13 +75,11 @@ UPLOADS = ParsedUploads("roster", ListImportState, DAY)
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form for uploading a list."""
     day = parse_day(request.form.get("day", "")) or requested_day(request)
     return render(request, "membership/front.html", refusal=error, form=request.form, shown=day)
 
 
 def hand_in(request: PageRequest) -> Response:
-    """Read the uploaded list, and redirect to its preview."""
     more = handed_in(request)
     if not more:
         return index(request, UserError("office.no_file"))
@@ -125,7 +117,6 @@ def _likely_day(request: PageRequest, stated: str) -> date:
 
 
 def preview(request: PageRequest) -> Response:
-    """Show what the uploaded list would change in the roster."""
     work = UPLOADS.find(request).read
     prepared = _prepare(request, work)
     if prepared.work != work:
@@ -182,7 +173,6 @@ def _with_form_values(request: PageRequest, work: ListImportState) -> ListImport
 
 
 def _prepare(request: PageRequest, work: ListImportState) -> Preview:
-    """Match the list's people with the known ones, and compare the result with the roster."""
     plan, years = work.placed.plan, work.placed.birth_years
     names = accounts.names(request.site.auth)
     council = request.site.council_session()
@@ -206,7 +196,6 @@ def _compare(
     match: MatchResult,
     refusal: UserError | None = None,
 ) -> Preview:
-    """Merge the matched list with the roster of its day, and return the differences."""
     session = match.plan.session
     term = queries.nearest_term(connection, work.day)
     term = term or replace(first_term(session.term, work.day), first_day=work.day)
@@ -274,7 +263,6 @@ def _ends_a_term(request: PageRequest, day: date) -> bool:
 
 
 def _page(request: PageRequest, prepared: Preview, error: UserError | None = None) -> Response:
-    """Render the preview, with status 400 if there is an `error`."""
     work = prepared.work
     reading = work.placed.reading
     stated = work.placed.plan.session.term

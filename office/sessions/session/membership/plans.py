@@ -1,8 +1,4 @@
-"""Put the roster's delegates into the plan of a session.
-
-The roster is the council's dated register of delegates and posts. A plan is a session's details,
-agenda, people and rooms. Respondents are the office holders who answer the delegates' questions.
-"""
+"""Put the roster's delegates into the plan of a session."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
@@ -93,7 +89,6 @@ def with_roster(
 
 
 def off_roster(plan: Plan, roster: Roster) -> list[str]:
-    """Name the delegates who are on only one of a plan and the roster."""
     listed = {person.id: person.name for person in map(reinstate, plan.people) if person.mandate}
     serving = {delegate.person: delegate.name for delegate in roster.delegates}
     return [name for key, name in (listed | serving).items() if (key in listed) != (key in serving)]
@@ -115,7 +110,6 @@ def groups_of(delegates: Iterable[Delegate], known: Iterable[Group]) -> dict[str
 def as_person(
     delegate: Delegate, groups: Mapping[str, Group], officers: Collection[Officer] = ()
 ) -> Person:
-    """Return a delegate of the roster as a person on a session's list."""
     roles = [Role.DELEGATE]
     if delegate.role != "delegate":
         roles.append(Role.PRESIDIUM if delegate.role in LEADER_TITLES else Role.SECRETARY)
@@ -133,7 +127,6 @@ def as_person(
 
 
 def plan_of_meeting(meeting: Meeting) -> Plan:
-    """Return the plan that would leave an unopened session as it is."""
     questioning = meeting.questioning
     return Plan(
         session=meeting.session,
@@ -156,7 +149,6 @@ def plan_of_meeting(meeting: Meeting) -> Plan:
 
 
 def _own_roles(plan: Plan, roster: Roster, *, keep_duties: bool) -> set[Role]:
-    """Return the roles that delegates have from the session and not from the roster."""
     roles = {*JOBS, Role.ROOM_OPERATOR}
     serving = {delegate.person for delegate in roster.delegates}
     chosen = any(
@@ -171,7 +163,6 @@ def _own_roles(plan: Plan, roster: Roster, *, keep_duties: bool) -> set[Role]:
 
 
 def _merge(person: Person, listed: Mapping[str, Person], own_roles: set[Role]) -> Person:
-    """Return the roster's person with the seat, room and `own_roles` that the session gave them."""
     before = listed.get(person.id, Person(id=person.id, name=person.name))
     roles = (
         *(role for role in person.roles if role not in own_roles),
@@ -206,7 +197,6 @@ def _without_vote(person: Person, people: Mapping[str, Person]) -> Person | None
 
 
 def _without_leavers(plan: Plan) -> Plan:
-    """Remove every mention of people and groups that the plan no longer has."""
     ids = {person.id for person in plan.people}
     delegates = {person.id for person in plan.people if person.mandate}
     acting = {person.id for person in plan.people if not person.suspended}

@@ -1,6 +1,6 @@
 """Propose a roster from the council's stored sessions, for the clerk to confirm.
 
-The roster is the council's dated register of delegates. It is proposed only while it is empty.
+It is proposed only while it is empty.
 """
 
 from collections.abc import Mapping
@@ -39,8 +39,6 @@ from office.sessions.session.membership.rules import merge_list
 
 
 class Step(NamedTuple):
-    """The roster from the day of one session on."""
-
     day: date
     session: str
     term: str | None  # the label of the term that begins here
@@ -49,7 +47,6 @@ class Step(NamedTuple):
 
 
 def sources(request: PageRequest) -> dict[date, int]:
-    """Return the council's sessions that list delegates, by day."""
     schedule = request.site.sessions.schedule()
     return {
         session_day(outline.session, outline.timetable, request.today): number
@@ -59,7 +56,6 @@ def sources(request: PageRequest) -> dict[date, int]:
 
 
 def show(request: PageRequest) -> Response:
-    """Show the roster that the stored sessions suggest."""
     plans = _plans(request)
     steps = _steps(request.db, plans, request.today)
     if not steps:
@@ -68,7 +64,6 @@ def show(request: PageRequest) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
-    """Save the proposed terms and lists, unless the proposal has changed since it was shown."""
     plans = _plans(request)
 
     def work(tx: Change) -> bool:

@@ -1,7 +1,4 @@
-"""The roster's delegates in the shapes that sessions and the matching of names use.
-
-The roster is the council's dated register of delegates, kept by term of office.
-"""
+"""The roster's delegates in the shapes that sessions and the matching of names use."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -114,7 +111,6 @@ def council_on(connection: Connection, site: Site, day: date) -> Meeting:
 
 
 def _as_meeting(delegates: list[Delegate], known: Iterable[Group]) -> Meeting:
-    """Return a meeting that has only these delegates and their groups."""
     groups = groups_of(delegates, known)
     return Meeting(
         people={delegate.person: as_person(delegate, groups) for delegate in delegates},

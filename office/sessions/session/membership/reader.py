@@ -79,7 +79,6 @@ def _read_delegates(sources: tuple[Source, ...], decisions: Decisions) -> Readin
 
 
 def _columns_not_kept(review: Review) -> list[Problem]:
-    """Return a note that names the filled columns which the roster does not store."""
     headings = dict.fromkeys(
         column.heading or column.letter
         for table in review.tables

@@ -1,9 +1,4 @@
-"""Gives each respondent's place in the questioning to whoever holds that post now.
-
-A respondent (`OfficeHolder`) is somebody who answers the delegates' questions at a session, for one
-or more groups of issues. The roster is the council's dated register of delegates and posts, and a
-plan is a session's agenda and people.
-"""
+"""Gives each respondent's place in the questioning to whoever holds that post now."""
 
 from collections.abc import Collection, Iterable, Mapping
 
@@ -69,7 +64,6 @@ def has_left_post(holder: OfficeHolder, roster: Roster) -> bool:
 
 
 def without_former_guests(plan: Plan, before: Plan, roster: Roster) -> Plan:
-    """Drop the guests who were invited for a post that they no longer hold."""
     posts = {person.id: person.title for person in before.people}
     respondents = {holder.person for holder in plan.office_holders}
     lost = {listed.person for listed in before.office_holders if has_left_post(listed, roster)}
@@ -139,7 +133,6 @@ def _answered_by(
 
 
 def _invited(plan: Plan, holders: Iterable[OfficeHolder], roster: Roster) -> Iterable[Person]:
-    """Yield as invitees the serving respondents who are not on the session's list."""
     listed = {person.id for person in plan.people}
     serving = {officer.person for officer in roster.officers if not officer.ended}
     for holder in holders:
@@ -150,7 +143,6 @@ def _invited(plan: Plan, holders: Iterable[OfficeHolder], roster: Roster) -> Ite
 
 
 def _titled(holder: OfficeHolder, roster: Roster) -> list[str]:
-    """Return the delegates whose title names a respondent's post."""
     if normalize_text(holder.office.removeprefix(FORMER)).startswith(("pho", "uy vien")):
         return []  # several people hold such a post
     return [
@@ -161,15 +153,12 @@ def _titled(holder: OfficeHolder, roster: Roster) -> list[str]:
 
 
 def _wording(holder: OfficeHolder) -> str:
-    """Return office and body as one phrase, without the mark of a former holder."""
     return (holder.in_one or f"{holder.office} {holder.body}").removeprefix(FORMER)
 
 
 def _passed_to(person: str, holder: OfficeHolder) -> OfficeHolder:
-    """Return a respondent's post with another person as its holder."""
     return replace(holder, person=person, office=holder.office.removeprefix(FORMER))
 
 
 def _as_former(holder: OfficeHolder) -> OfficeHolder:
-    """Return a respondent whose office is marked as a former one."""
     return replace(holder, office=FORMER + holder.office.removeprefix(FORMER))

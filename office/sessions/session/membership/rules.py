@@ -1,7 +1,6 @@
 """Turn the people of a file or a session into the roster's delegates.
 
-The roster is the council's dated register of delegates and posts. A plan is a session, stored or
-read from a file. `bodies` has the kinds of the council's bodies by name.
+`bodies` has the kinds of the council's bodies by name.
 """
 
 import re
@@ -35,7 +34,6 @@ def delegate_of(person: Person, plan: Plan) -> Delegate:
 
 
 def _role(person: Person, plan: Plan) -> str:
-    """Return a person's role in the roster: chair, vice-chair, secretary or delegate."""
     if Role.PRESIDIUM not in person.roles:
         return "secretary" if Role.SECRETARY in person.roles else "delegate"
     # Whoever presides may only be standing in for the chair.

@@ -1,7 +1,7 @@
 """Seats a session's newcomers, and gives the presidium's seats to the presidium.
 
-A plan is a session with its people and its seat plan (`plan.seats`). The presidium, here also the
-leaders, are those who may chair; they sit on the stage. A seat's label is its id.
+The presidium, here also the leaders, are those who may chair; they sit on the stage. A seat's label
+is its id.
 """
 
 from collections.abc import Collection, Mapping
@@ -43,7 +43,6 @@ def with_seats(plan: Plan, before: Plan, *, is_new: bool) -> Plan:
 
 
 def _leaders(plan: Plan) -> set[str]:
-    """Return the ids of the presidium and of whoever presides."""
     people = map(reinstate, plan.people)
     return {
         person.id
@@ -57,7 +56,6 @@ def _chair_first(plan: Plan) -> list[Person]:
 
 
 def _placed(plan: Plan, seats: Mapping[str, str | None]) -> Plan:
-    """Return the plan with these people moved to these seats."""
     people = (replace(person, seat=seats.get(person.id, person.seat)) for person in plan.people)
     return replace(plan, people=tuple(people))
 
@@ -94,7 +92,6 @@ def _on_stage(
 
 
 def _usual_seats(plan: Plan, guests: Collection[str]) -> tuple[dict[str, str | None], SeatPlan]:
-    """Return the next free labels for delegates and these guests, and a plan that has them."""
     rooms = {room.id: room for room in plan.rooms}
     rooms[HALL] = replace(rooms[HALL], presiding=plan.presiding)
     # Guests count as delegates here, so that their seats are drawn and not given away.

@@ -1,8 +1,6 @@
 """Warn where a session cannot follow the roster, and propose a roster where there is none.
 
-The roster is the council's dated register of delegates; an unopened session takes its delegates
-from it. An offer is such a warning or proposal, as a to-do. A `subject` names what the page is
-about, such as `session:12`.
+An offer is such a warning or proposal, as a to-do.
 """
 
 import logging
@@ -27,7 +25,6 @@ log = logging.getLogger(__name__)
 
 
 def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
-    """Yield a to-do for each session that differs from the roster and cannot follow it."""
     site = request.site
     language = request.user.language
     schedule = site.sessions.schedule()
@@ -53,9 +50,6 @@ def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
 
 
 def _leavers(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each delegate who left during the last session but is still on the
-    roster.
-    """
     schedule = request.site.sessions.schedule()
     opened = {
         number: max(sitting.opened_at or 0 for sitting in outline.timetable)
@@ -98,7 +92,6 @@ def session_offers(request: PageRequest, subject: str) -> list[Todo] | None:
 
 
 def offers(request: PageRequest, subject: str = "") -> list[Todo]:
-    """Return the proposal while there is no roster, and then the sessions that differ from it."""
     if not request.user.may(READERS):
         return []
     if roster_days(request).spans:

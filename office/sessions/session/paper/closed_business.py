@@ -1,7 +1,6 @@
 """Keep closed business out of a printout, or mark every page of it.
 
-Closed business is what the council dealt with in a private sitting. A meeting has `privacy.veils`
-if any of its record is hidden for that reason.
+A meeting has `privacy.veils` if any of its record is hidden for that reason.
 """
 
 from collections.abc import Callable

@@ -1,8 +1,4 @@
-"""The page for votes by paper or show of hands: one person enters the count, another confirms.
-
-A personnel ballot (an election or a confidence vote) has a `sheet`, its list of names, and is
-entered on a page of its own.
-"""
+"""The page for votes by paper or show of hands: one person enters the count, another confirms."""
 
 from starlette.responses import Response
 
@@ -24,7 +20,6 @@ WAITING = frozenset({VoteStage.OPEN, VoteStage.CLOSED})
 
 
 def index(request: PageRequest) -> Response:
-    """Show the votes that wait for a count, and those that are confirmed or declared."""
     return _front(request, get_session(request))
 
 
@@ -55,7 +50,6 @@ def confirm(request: PageRequest) -> Response:
 
 
 def _command(vote: Vote, numbers: dict[str, int], *, hall_only: bool) -> EnterHands | EnterPaper:
-    """Return the command that enters the figures of a show of hands or of paper ballots."""
     if vote.form is Form.HANDS:
         return EnterHands(
             vote=vote.id,
@@ -117,7 +111,6 @@ def _front(
 
 
 def _sheets(context: SessionContext) -> dict[str, object]:
-    """Return the personnel ballots on paper, and who counts or might count them."""
     votes, people = context.meeting.votes.values(), told_apart(context.meeting).values()
     return {
         "names": {person.id: person.name for person in people},
@@ -140,6 +133,5 @@ def _is_listed(vote: Vote) -> bool:
 
 
 def _may_choose_committee(meeting: Meeting, vote: Vote) -> bool:
-    """Return whether a vote could be the one that chose the counting committee."""
     passed = vote.result and vote.result.passed and results_of(meeting).counts(vote.id)
     return vote.form in (Form.NAMED, Form.HANDS) and bool(passed)

@@ -1,8 +1,6 @@
 """Lets a counter identify themselves at the desk by card and PIN, and enter figures there.
 
-A counter is somebody who counts a vote's hands or paper ballots. The desk is the console from which
-the sitting is run, where somebody else is signed in. A proof is an encrypted token that says who
-has just identified themselves there.
+A proof is an encrypted token that says who has just identified themselves there.
 """
 
 from collections.abc import Callable
@@ -91,8 +89,6 @@ def record(request: PageRequest) -> Response:
 
 
 def as_json(handler: Callable[[PageRequest], dict[str, str]]) -> Callable[[PageRequest], Response]:
-    """Wrap a handler so that its result, or its UserError, is answered as JSON."""
-
     def answer(request: PageRequest) -> Response:
         try:
             body, status = handler(request), 200

@@ -60,7 +60,6 @@ _CHOICES = ("in_favour", "against", "abstain")
 
 
 def _board(meeting: Meeting, vote: Vote | None, t: _Say) -> tuple[Paragraph, ...]:
-    """Return the lines that name the counting committee, or dots for its names."""
     people, members = told_apart(meeting), vote.committee.members if vote and vote.committee else ()
     head, *others = [people[member].name for member in members] or [DOTS * 3] * 3
     rows = (("time", DOTS * 3), ("head", head), *(("member", name) for name in others))
@@ -68,7 +67,6 @@ def _board(meeting: Meeting, vote: Vote | None, t: _Say) -> tuple[Paragraph, ...
 
 
 def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:
-    """Return the numbers of delegates in total, present and needed to pass."""
     if vote and vote.frozen:
         return Figures(vote.frozen.total, vote.frozen.present, vote.frozen.needed)
     total, present = total_delegates(meeting), len(present_delegates(meeting))
@@ -95,7 +93,6 @@ def _box(vote: Vote) -> Counted | None:
 
 
 def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: bool) -> _Rows:
-    """Return labels and values for the delegates and, except in a show of `hands`, the ballots."""
     rows = [(t("total"), t("delegates", count=figures.total)),
             (t("present"), t("delegates", count=figures.present or DOTS))]  # fmt: skip
     if not hands:
@@ -107,7 +104,6 @@ def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: 
 
 
 def _result_lines(figures: Figures, counted: Counted | None, t: _Say, language: str) -> _Rows:
-    """Return labels and values for each choice's votes and share, and for the votes needed."""
     values = [(key, _count_of(counted, key)) for key in _CHOICES]
     rows = [
         (
@@ -133,7 +129,6 @@ def _verdict(vote: Vote | None, figures: Figures, language: str) -> str:
 
 
 def _count_of(counted: Counted | None, field: str) -> int | None:
-    """Return one figure of a count, or None without a count."""
     value: int | None = None if counted is None else getattr(counted, field)
     return value
 

@@ -29,7 +29,6 @@ NOTICE = "paper.misjudged"
 
 
 def misjudged_votes(meeting: Meeting) -> list[Vote]:
-    """Return the standing confidence votes whose outcome the law in force would change."""
     votes = meeting.votes.values()
     return [vote for vote in votes if misjudged(vote) and results_of(meeting).counts(vote.id)]
 
@@ -60,7 +59,6 @@ def notify_keepers(job: Job) -> None:
 
 
 def _has_repealed_rule(votes: list[VotePrepared]) -> bool:
-    """Say whether the limits of a confidence vote were counted on all delegates."""
     return any(is_on_all_delegates(vote.limits) for vote in votes)
 
 

@@ -1,7 +1,7 @@
 """Writes the annexes on votes in series, amendments and the programme's versions.
 
 A series is a set of votes that belong together: on one draft issue by issue, or on a list of drafts
-at once. Each issue or draft is a part. A block is a paragraph or table of the printout.
+at once. Each issue or draft is a part.
 """
 
 from collections.abc import Iterable
@@ -37,18 +37,14 @@ TableRow = tuple[str, ...]
 
 
 class Annex:
-    """Builds the blocks of a session's annexes in one language."""
-
     def __init__(self, meeting: Meeting, language: str) -> None:
         self.meeting = meeting
         self.language = language
 
     def say(self, key: str, **values: object) -> str:
-        """Return one of the annex's own texts."""
         return text(self.language, f"office.annex_{key}", **values)
 
     def word(self, key: str, **values: object) -> str:
-        """Return one of the texts that are shared with the hall's screens."""
         return text(self.language, f"words.{key}", **values)
 
     def name(self, person: str | None) -> str:
@@ -58,7 +54,6 @@ class Annex:
     # What was voted on in parts.
 
     def series(self) -> tuple[Block, ...]:
-        """Return a table of outcomes for each draft's amendments and for each series of votes."""
         blocks: list[Block] = []
         procedure = self.meeting.procedure
         for item in dict.fromkeys(amendment.item for amendment in procedure.amendments.values()):
@@ -76,7 +71,6 @@ class Annex:
         return tuple(blocks)
 
     def parts_of(self, vote: Vote) -> tuple[Block, ...]:
-        """Return the table of the parts of a vote on a whole draft, or on a list of drafts."""
         of = vote.about.of if vote.about else ""
         series = self.meeting.procedure.series.get(of)
         whole = vote.about and vote.about.kind in (SubjectKind.WHOLE, SubjectKind.CONSENT)
@@ -85,34 +79,29 @@ class Annex:
         return (*self._head(series), self._grid(self._rows(series)))
 
     def _boxes(self, votes: Iterable[Vote]) -> list[Paragraph]:
-        """Return a note for each of these that is a declared verifiable vote."""
         boxes = ((vote, box_record(vote)) for vote in votes if vote.stage is VoteStage.DECLARED)
         return [
             Paragraph(f"“{vote.title}”: {brief(box, self.language)}") for vote, box in boxes if box
         ]
 
     def _head(self, series: Series) -> tuple[Paragraph, ...]:
-        """Return a series' heading, and the reason if it was dropped."""
         lines = [Paragraph(self.say(series.kind, title=series.title), Style.HEADING)]
         if series.dropped:
             lines.append(Paragraph(self.say("dropped", reason=series.dropped)))
         return tuple(lines)
 
     def _grid(self, rows: list[TableRow]) -> Table:
-        """Return a table of outcomes with these rows."""
         heads = [self.say("head_order"), self.say("head_content"), self.say("head_outcome")]
         heads += [self.word(choice) for choice in Choice]
         return Table(tuple(heads), tuple(rows), WIDTHS)
 
     def _amendments(self, item: str) -> list[TableRow]:
-        """Return a numbered table row for each amendment to an item's draft."""
         procedure = self.meeting.procedure
         amendments = (procedure.amendments[key] for key in procedure.order)
         ours = (amendment for amendment in amendments if amendment.item == item)
         return [self._amendment(number, amendment) for number, amendment in enumerate(ours, 1)]
 
     def _amendment(self, number: int, amendment: Amendment) -> TableRow:
-        """Return an amendment's row: number, text with its proposer, outcome and counts."""
         by = self.say("proposed", name=amendment.body or self.name(amendment.person))
         content = ": ".join(part for part in (amendment.place, amendment.text) if part)
         ended = amendment_outcome(self.meeting, amendment)
@@ -120,7 +109,6 @@ class Annex:
         return (str(number), f"{content} ({by})", *self._came_to(ended, vote))
 
     def _rows(self, series: Series) -> list[TableRow]:
-        """Return a row for each part of a series, and a last one for the vote on the whole."""
         rows = [
             self._part(series, number, part) for number, part in enumerate(series.parts.values(), 1)
         ]
@@ -156,7 +144,6 @@ class Annex:
     # The programme as the council adopted it.
 
     def programme(self) -> tuple[Block, ...]:
-        """Return the versions from the first to the last, and the programme that holds now."""
         versions = self.meeting.procedure.versions
         if not versions:
             return ()
@@ -167,7 +154,6 @@ class Annex:
         return (*blocks, Paragraph(self.say("programme_now"), Style.HEADING), self._items())
 
     def _version(self, version: Version) -> list[Block]:
-        """Return one version of the programme: its vote, its reason and its changes."""
         vote = self.meeting.votes.get(version.vote)
         got = vote.tally.in_favour if vote and vote.tally else 0
         total = vote.frozen.total if vote and vote.frozen else 0
@@ -181,7 +167,6 @@ class Annex:
         return blocks + self._changes(self.word("changed_unvoted"), version.unvoted)
 
     def _changes(self, title: str, changes: tuple[Difference, ...]) -> list[Block]:
-        """Return a titled table of changes to the programme, or nothing if there are none."""
         if not changes:
             return []
         heads = (self.say("head_order"), self.say("head_content"), self.say("head_change"))
@@ -192,7 +177,6 @@ class Annex:
         return [Paragraph(title), Table(heads, rows, (12.0, 90.0, 70.0))]
 
     def _change(self, difference: Difference) -> str:
-        """Describe one change to the programme in words."""
         if not difference.field:
             return self.word(f"differs_{difference.kind}", number=difference.number)
         field = self.word(f"differs_{difference.field}")
@@ -205,12 +189,10 @@ class Annex:
         return self.say("from_to", field=field, was=was, now=now)
 
     def _value(self, field: str, value: str) -> str:
-        """Return a changed field's value for display: a sitting's title in place of its id."""
         sitting = self.meeting.sittings.get(value) if field == "sitting" else None
         return sitting.title if sitting else value or NOTHING
 
     def _items(self) -> Table:
-        """Return the table of the present programme, with notes on unopened and unvoted items."""
         heads = ("head_order", "head_content", "head_presenter", "head_minutes")
         items = [self.meeting.items[key] for key in self.meeting.agenda]
         left = dict.fromkeys(left_open(self.meeting), f" ({self.word('item_not_begun')})")

@@ -1,7 +1,4 @@
-"""Builds the printout of every result that the council has declared.
-
-A question is an ordinary vote. A ballot on persons has a `sheet`, its list of names.
-"""
+"""Builds the printout of every result that the council has declared."""
 
 from hub.catalogue import text
 from hub.meeting.state.vote_state import Vote
@@ -16,7 +13,6 @@ class Results(Annex):
     """Builds the sheet of declared results, without those that were annulled or replaced."""
 
     def blocks(self) -> tuple[Block, ...]:
-        """Return a line for each question, then a table for each ballot on persons."""
         results = results_of(self.meeting)
         declared = [entry for entry in self.meeting.votes.values() if results.counts(entry.id)]
         questions = enumerate((vote for vote in declared if vote.sheet is None), 1)
@@ -36,7 +32,6 @@ class Results(Annex):
         return tuple(blocks)
 
     def _matter(self, vote: Vote) -> str:
-        """Return a vote's title, and the items of the programme that it changed."""
         versions = (
             version for version in self.meeting.procedure.versions if version.vote == vote.id
         )

@@ -12,7 +12,6 @@ DIGITS = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tá
 
 
 def number_in_words(number: int) -> str:
-    """Spell a number below 1,000 in Vietnamese."""
     hundreds, rest = divmod(number, 100)
     tens, units = divmod(rest, 10)
     words = [DIGITS[hundreds], "trăm"] if hundreds else []

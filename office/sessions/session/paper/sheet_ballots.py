@@ -1,8 +1,4 @@
-"""The paper ballot of a personnel vote: who stands on it, and the boxes to mark.
-
-A personnel vote is an election or a confidence vote. Its `Sheet` is the ballot's content: a line
-for each person and, in an election, a part for each post.
-"""
+"""The paper ballot of a personnel vote: who stands on it, and the boxes to mark."""
 
 from hub.catalogue import text
 from hub.meeting.personnel.sheets import (
@@ -20,7 +16,6 @@ BOX_WIDE = 26.0
 
 
 def ballots_of(sheet: Sheet, question: str, copies: int, language: str) -> Ballots:
-    """Return the ballots of a sheet, in the style it is marked in."""
     return Ballots(
         copies,
         question,
@@ -32,12 +27,10 @@ def ballots_of(sheet: Sheet, question: str, copies: int, language: str) -> Ballo
 
 
 def title_of(sheet: Sheet, language: str) -> str:
-    """Return what such a ballot is called."""
     return text(language, f"office.ballot_title_{sheet.kind}")
 
 
 def _sections(sheet: Sheet, language: str) -> list[BallotSection]:
-    """Return a ballot's tables: one for each post in an election, and otherwise a single one."""
     if sheet.kind is not SheetKind.ELECTION:
         return [BallotSection("", _grid(sheet, tuple(range(len(sheet.lines))), language))]
     sections = zip(sheet.parts, sections_of(sheet), strict=True)
@@ -48,13 +41,11 @@ def _sections(sheet: Sheet, language: str) -> list[BallotSection]:
 
 
 def _post(part: SheetPart, language: str) -> str:
-    """Return the heading of one post's table, with its seats if there are several."""
     key = "post_one" if part.seats == 1 else "post_seats"
     return text(language, f"ballots.{key}", post=part.name, seats=part.seats)
 
 
 def _grid(sheet: Sheet, rows: tuple[int, ...], language: str) -> Table:
-    """Return a row for each person: boxes to tick, or nothing where a name is struck out."""
     struck = sheet.style is SheetStyle.STRIKE and sheet.kind is SheetKind.ELECTION
     marks = () if struck else MARKS[sheet.kind]
     heads = (text(language, "ballots.record.number"), text(language, "ballots.person"))
@@ -65,13 +56,11 @@ def _grid(sheet: Sheet, rows: tuple[int, ...], language: str) -> Table:
 
 
 def _person(sheet: Sheet, row: int) -> str:
-    """Return the name and posts of the person on a line."""
     line = sheet.lines[row]
     return f"{line.name}, {line.posts}" if line.posts else line.name
 
 
 def _hints(sheet: Sheet, language: str) -> list[str]:
-    """Return the sentences that say how a ballot is marked and what makes it invalid."""
     election = sheet.kind is SheetKind.ELECTION
     how = f"{sheet.kind}_{sheet.style}" if election else sheet.kind.value
     by_line = sheet.invalid_scope is InvalidScope.LINE

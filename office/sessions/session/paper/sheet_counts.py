@@ -1,8 +1,6 @@
 """The page on which two people each enter their count of a personnel ballot on paper.
 
-Each enters alone, and then the differences are shown. A personnel ballot is an election or a
-confidence vote. Its sheet has a line for each person, and a mark is a choice that a voter can make
-on a line.
+Each enters alone, and then the differences are shown.
 """
 
 from collections.abc import Mapping
@@ -30,13 +28,11 @@ MOST_MEMBERS = 60
 
 
 def page(request: PageRequest) -> Response:
-    """Show the form for the user's own count of a ballot, or where the two entries differ."""
     context = get_session(request)
     return _page(request, context, _vote(request, context))
 
 
 def enter(request: PageRequest) -> Response:
-    """Save the user's count of a ballot."""
     context = get_session(request)
     vote = _vote(request, context)
     try:
@@ -47,7 +43,6 @@ def enter(request: PageRequest) -> Response:
 
 
 def confirm(request: PageRequest) -> Response:
-    """Confirm a count that two people have entered alike."""
     context = get_session(request)
     vote = _vote(request, context)
     try:
@@ -58,7 +53,6 @@ def confirm(request: PageRequest) -> Response:
 
 
 def committee(request: PageRequest) -> Response:
-    """Record whom the council has chosen to count."""
     context = get_session(request)
     head, others = request.form.get("head", ""), request.form_lists.get("member", [])
     members = tuple(dict.fromkeys((head, *others))) if head else tuple(others)
@@ -69,7 +63,6 @@ def committee(request: PageRequest) -> Response:
 
 
 def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
-    """Return the command that enters the form's figures."""
     optional = optional_figures(vote)
     names = [name for name in names_of(vote) if form.get(name, "").strip() or name not in optional]
     tally = sheet_tally(vote, {name: parse_count(form, name) for name in names})
@@ -77,7 +70,6 @@ def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
 
 
 def by_line(sheet: Sheet) -> bool:
-    """Return whether a single line can be invalid, so that the form needs a column for that."""
     return sheet.invalid_scope is InvalidScope.LINE
 
 
@@ -89,7 +81,6 @@ def parse_count(form: Mapping[str, str], field: str) -> int:
 
 
 def _vote(request: PageRequest, context: SessionContext) -> Vote:
-    """Return the personnel ballot on paper that the path names, and refuse any other vote."""
     vote = context.meeting.votes.get(request.path["vote"])
     if vote is None or vote.sheet is None or vote.form is not Form.PAPER:
         raise UserError("unknown_vote")
@@ -99,7 +90,6 @@ def _vote(request: PageRequest, context: SessionContext) -> Vote:
 def _page(
     request: PageRequest, context: SessionContext, vote: Vote, error: UserError | None = None
 ) -> Response:
-    """Render the form with the user's own saved count, or with what they typed after an `error`."""
     me = request.session.person
     mine = vote.sheet_entries.get(me)
     return render(
@@ -118,7 +108,6 @@ def _page(
 
 
 def _vote_context(context: SessionContext, vote: Vote) -> dict[str, object]:
-    """Return the page's values that are the same for every user."""
     sheet, wrong = sheet_of(vote), differences(vote)
     people = {person.id: person.name for person in told_apart(context.meeting).values()}
     members = vote.committee.members if vote.committee else ()

@@ -1,8 +1,6 @@
 """The counting committee's record of a personnel ballot: the same on paper and electronic.
 
-A personnel ballot is an election or a confidence vote. Its sheet has a line for each person and, in
-an election, a part for each post. A mark is a choice that a voter can make on a line. Dots are
-printed where something must be written by hand.
+Dots are printed where something must be written by hand.
 """
 
 from hub.catalogue import text
@@ -36,7 +34,6 @@ SILENT = frozenset({"none", "not_reached", "outvoted"})
 
 
 def person_words(name: str, posts: str, stands_for: str, language: str) -> str:
-    """Return a name with the posts that the person holds, and the one that they stand for."""
     stands = stands_for and text(language, "ballots.stands_for", post=stands_for)
     return ", ".join(part for part in (name, posts, stands) if part)
 
@@ -61,11 +58,9 @@ class CountingRecord:
         return text(self.language, f"ballots.record.{key}", **values)
 
     def outcome(self, number: str = "") -> tuple[Block, ...]:
-        """Return the figures of each person, and what follows from them."""
         return (self._results(), *self._bases(), *self._conclusions(number))
 
     def blocks(self) -> tuple[Block, ...]:
-        """Return the record from its committee to its closing sentence."""
         return (
             Paragraph(
                 self.say("kind", kind=text(self.language, f"ballots.kind.{self.sheet.kind}"))
@@ -82,7 +77,6 @@ class CountingRecord:
         )
 
     def _committee(self) -> tuple[Paragraph, ...]:
-        """Return the lines with the time of the vote and the counting committee's names."""
         members = self._members()
         time = "time_voting" if self.vote.verifiable else "time"  # its count waits for the keys
         rows = [(self.say(time), self._span()), (self.say("head"), members[0])]
@@ -90,14 +84,12 @@ class CountingRecord:
         return fact_lines(rows)
 
     def _members(self) -> list[str]:
-        """Return the counting committee's names, the head first, or three rows of dots."""
         committee = self.vote.committee
         people = told_apart(self.meeting)
         names = [people[member].name for member in committee.members] if committee else []
         return names or [DOTS * 3] * 3
 
     def _span(self) -> str:
-        """Return from when to when it was voted on; dots where that is not known yet."""
         since, until = (
             format_timestamp(self.meeting.hours.of(at)) if at else DOTS
             for at in (self.vote.opened_at, self.vote.closed_at)
@@ -105,7 +97,6 @@ class CountingRecord:
         return self.say("from_to", since=since, until=until)
 
     def _papers(self) -> tuple[Paragraph, ...]:
-        """Return the lines with the numbers of delegates and of ballots."""
         frozen = self.vote.frozen
         rows = [
             (self.say("total"), str(frozen.total) if frozen else DOTS),
@@ -119,7 +110,6 @@ class CountingRecord:
         return fact_lines(rows)
 
     def _results(self) -> Table:
-        """Return the table with each person's count for each mark."""
         marks = MARKS[self.sheet.kind]
         heads = tuple(text(self.language, f"ballots.mark.{mark}") for mark in marks)
         by_line = bool(self.tally and any(line.invalid for line in self.tally.lines))
@@ -137,15 +127,12 @@ class CountingRecord:
         return (str(row + 1), self.person(line), *figures, *invalid)
 
     def person(self, line: SheetLine) -> str:
-        """Return the name and posts of the person on a line."""
         return person_words(line.name, line.posts, self._post(line), self.language)
 
     def _post(self, line: SheetLine) -> str:
-        """Return the post for which the person on a line stands, or an empty text."""
         return next((part.name for part in self.sheet.parts if part.id == line.part), "")
 
     def _figure(self, row: int, mark: str) -> str:
-        """Return one person's count for one mark, with its percentages."""
         if self.tally is None:
             return DOTS
         count = next(n for key, n in self.tally.lines[row].counts.items() if key == mark)
@@ -161,7 +148,6 @@ class CountingRecord:
         return bool(self.vote.limits) and not is_on_all_delegates(self.vote.limits)
 
     def _bases(self) -> tuple[Paragraph, ...]:
-        """Return the sentence that says what the percentages and consequences are based on."""
         if self.tally is None or self.vote.frozen is None:
             return ()
         base = text(self.language, f"ballots.base.{self.sheet.base}")
@@ -191,21 +177,18 @@ class CountingRecord:
         return (head, *fact_lines(lines)) if lines else (head, Paragraph(self.say(nobody)))
 
     def follows(self, line: SheetLine, outcome: str) -> str:
-        """Return what an outcome means for the person on a line."""
         post = self._post(line)
         if outcome == Standing.ELECTED and post:
             return self.say("elected_to", post=post)
         return text(self.language, f"ballots.outcome.{outcome}")
 
     def vacant(self) -> list[tuple[str, str]]:
-        """Return the posts that this ballot has not filled, with the seats that are left."""
         ended = zip(self.sheet.lines, outcomes(self.vote), strict=True)
         won = [line.part for line, outcome in ended if outcome == Standing.ELECTED]
         left = [(part.name, part.seats - won.count(part.id)) for part in self.sheet.parts]
         return [(name, self.say("vacant", seats=free)) for name, free in left if free > 0]
 
     def _excluded(self) -> tuple[Block, ...]:
-        """Return the list of people who were left off the ballot, with the reasons."""
         if not self.sheet.excluded:
             return ()
         rows = tuple(

@@ -1,7 +1,7 @@
 """Builds the printed sheets: attendance, named vote, ballots, counting records and annexes.
 
 A sheet here is one printout, chosen by its key. `vote.sheet` is something else: the list of names
-of an election or a confidence vote. Closed business is what was dealt with in private.
+of an election or a confidence vote.
 """
 
 from msgspec import Struct
@@ -55,8 +55,6 @@ VOTING_FORMS = frozenset({"named", "ballots", "minutes", "sealing"})
 
 
 class PrintRequest(Struct, frozen=True, kw_only=True):
-    """What a sheet is printed from: the meeting, the chosen sitting, item or vote, and options."""
-
     meeting: Meeting
     language: str
     now: int
@@ -69,12 +67,10 @@ class PrintRequest(Struct, frozen=True, kw_only=True):
     with_closed: bool = False  # whether a report includes closed business
 
     def say(self, key: str, **values: object) -> str:
-        """Return the text `office.paper_<key>` in the printout's language."""
         return text(self.language, f"office.paper_{key}", **values)
 
     @property
     def question(self) -> str:
-        """Return what the vote is about, or dots."""
         if self.vote:
             return heading_of(self.meeting, self.vote, self.language)
         item = self.meeting.items.get(self.item or "")
@@ -82,7 +78,6 @@ class PrintRequest(Struct, frozen=True, kw_only=True):
 
 
 def sheet(key: str, print_request: PrintRequest) -> Printout:
-    """Return one sheet, filled in."""
     maker = {
         "roll": _roll,
         "named": _roll_call_sheet,
@@ -101,7 +96,6 @@ def sheet(key: str, print_request: PrintRequest) -> Printout:
 
 
 def blank(key: str, print_request: PrintRequest) -> Printout:
-    """Return a sheet without a body, for the secretary and the chair to sign."""
     session = print_request.meeting.session
     local = localtime(print_request.now)
     return Printout(
@@ -130,7 +124,6 @@ def blank(key: str, print_request: PrintRequest) -> Printout:
 
 
 def _roll(print_request: PrintRequest) -> Printout:
-    """Return the attendance sheet of a sitting, with what is recorded so far."""
     meeting = print_request.meeting
     roll = meeting.attendance.get(print_request.sitting or "", {})
     sitting = meeting.sittings.get(print_request.sitting or "")
@@ -162,7 +155,6 @@ def _roll(print_request: PrintRequest) -> Printout:
 
 
 def _attends(print_request: PrintRequest, attendance: Attendance | None) -> tuple[str, str, str]:
-    """Return one delegate's boxes for present and absent, and their note."""
     if attendance is None:
         return EMPTY, EMPTY, ""
     if attendance.kind in ABSENT:
@@ -173,7 +165,6 @@ def _attends(print_request: PrintRequest, attendance: Attendance | None) -> tupl
 
 
 def _roll_call_sheet(print_request: PrintRequest) -> Printout:
-    """Return the sheet on which each voter marks their choice and signs."""
     meeting = print_request.meeting
     roll = (
         set(print_request.vote.frozen.roll)
@@ -208,7 +199,6 @@ def _roll_call_sheet(print_request: PrintRequest) -> Printout:
 
 
 def _ballots(print_request: PrintRequest) -> Printout:
-    """Return the paper ballots, by default one for each delegate who is present."""
     default = len(present_delegates(print_request.meeting)) or total_delegates(
         print_request.meeting
     )
@@ -236,7 +226,6 @@ def _ballots(print_request: PrintRequest) -> Printout:
 
 
 def _minutes(print_request: PrintRequest) -> Printout:
-    """Return the counting committee's minutes of a vote."""
     printout = replace(blank("minutes", print_request), title=print_request.question)
     if print_request.vote and print_request.vote.sheet:
         record = CountingRecord(
@@ -263,7 +252,6 @@ def _minutes(print_request: PrintRequest) -> Printout:
 
 
 def _sealing(print_request: PrintRequest) -> Printout:
-    """Return the record of sealing the paper ballots."""
     blocks, signer = sealing_record(
         print_request.meeting,
         print_request.vote,
@@ -276,19 +264,16 @@ def _sealing(print_request: PrintRequest) -> Printout:
 
 
 def _results(print_request: PrintRequest) -> Printout:
-    """Return the annex of all declared results."""
     blocks = Results(print_request.meeting, print_request.language).blocks()
     return _annex(blank("results", print_request), blocks, "office.annex_no_results")
 
 
 def _series(print_request: PrintRequest) -> Printout:
-    """Return the annex on amendments and on drafts that were voted on in parts."""
     blocks = Annex(print_request.meeting, print_request.language).series()
     return _annex(blank("series", print_request), blocks, "office.annex_no_series")
 
 
 def _programme(print_request: PrintRequest) -> Printout:
-    """Return the annex on the programme's adopted versions."""
     printout = replace(blank("programme", print_request), title=print_request.meeting.session.name)
     return _annex(
         printout,
@@ -314,5 +299,4 @@ def _former_delegates(meeting: Meeting) -> list[Person]:
 
 
 def _heads(print_request: PrintRequest, *names: str) -> tuple[str, ...]:
-    """Return the translated headings of these columns."""
     return tuple(print_request.say(f"head_{name}") for name in names)

@@ -10,7 +10,6 @@ from hub.meeting.kinds import Unreached
 
 
 def unreached_rows(counts: Mapping[Unreached, int], language: str) -> list[tuple[str, str]]:
-    """Return a label and a number of delegates for each reason."""
     return [
         (text(language, f"words.unreached.{why}"), text(language, "words.delegates", count=count))
         for why, count in counts.items()

@@ -54,7 +54,6 @@ def facts(box: BoxRecord, name: Callable[[str], str], language: str) -> Iterator
 
 
 def form_blocks(vote: Vote | None, language: str) -> tuple[Block, ...]:
-    """Return the paragraph that marks a verifiable vote, or nothing for any other."""
     return (Paragraph(notice(language)),) if vote and vote.verifiable else ()
 
 
@@ -86,7 +85,6 @@ def _wiped(meeting: Meeting, vote: Vote) -> list[str]:
 
 
 def _trackers(trackers: tuple[str, ...], language: str) -> tuple[Block, ...]:
-    """Return a heading and a table of the ballots' trackers, if there are any."""
     if not trackers:
         return ()
     columns = (map(grouped, trackers[first::COLUMNS]) for first in range(COLUMNS))

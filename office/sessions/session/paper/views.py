@@ -1,9 +1,4 @@
-"""The pages that print sheets from the meeting's present state.
-
-A sheet is one printout, such as the attendance list. `vote.sheet` is the list of names of a
-personnel ballot (an election or a confidence vote). Closed business is what was dealt with in
-private.
-"""
+"""The pages that print sheets from the meeting's present state."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -36,7 +31,6 @@ BY_HAND = frozenset({Form.HANDS, Form.PAPER})
 
 
 def index(request: PageRequest) -> Response:
-    """Show the sheets there are, each filled in for what is under way."""
     context = _get_session(request)
     meeting = context.meeting
     hall = meeting.rooms[HALL]
@@ -68,7 +62,6 @@ def _get_session(request: PageRequest) -> SessionContext:
 
 
 def _sheets(meeting: Meeting) -> dict[str, Any]:
-    """Return the page's values on personnel ballots: the printable ones, and the current one."""
     paper = [
         vote for vote in reversed(meeting.votes.values()) if _needs_paper_ballots(meeting, vote)
     ]
@@ -78,7 +71,6 @@ def _sheets(meeting: Meeting) -> dict[str, Any]:
 
 
 def _needs_paper_ballots(meeting: Meeting, vote: Vote) -> bool:
-    """Return whether a vote is a personnel ballot on paper that is prepared or open."""
     printed = vote.stage in (VoteStage.PREPARED, VoteStage.OPEN) and not put_by(meeting, vote)
     return vote.sheet is not None and vote.form is Form.PAPER and printed
 
@@ -120,7 +112,6 @@ def includes_closed(request: PageRequest, context: SessionContext) -> bool:
 
 
 def pdf(request: PageRequest) -> Response:
-    """Hand out one sheet as a PDF."""
     return send_pdf(request, _build_printout(request, _get_session(request)))
 
 
@@ -137,7 +128,6 @@ def docx(request: PageRequest) -> Response:
 
 
 def _has_counting_record(vote: Vote) -> bool:
-    """Return whether a counting record can be printed for a vote."""
     return vote.form in BY_HAND or vote.sheet is not None or _is_declared_box(vote)
 
 
@@ -187,14 +177,12 @@ def _vote(context: SessionContext, name: str) -> Vote | None:
 
 
 def _choice(request: PageRequest) -> dict[str, str]:
-    """Return the query's sitting, item, vote and options, without the empty ones."""
     names = ("sitting", "item", "vote", "copies", "closed")
     chosen = {name: request.query.get(name, "") for name in names}
     return {name: value for name, value in chosen.items() if value}
 
 
 def _next_vote(meeting: Meeting) -> str | None:
-    """Return the next item to be voted on."""
     voted = {vote.item for vote in meeting.votes.values() if vote.stage is VoteStage.DECLARED}
     items = (meeting.items[key] for key in meeting.agenda)
     return next(

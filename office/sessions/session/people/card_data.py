@@ -15,8 +15,6 @@ class PrintedCard(Struct, frozen=True, kw_only=True):
 
 
 class Printing(Struct, frozen=True, kw_only=True):
-    """What all cards of one printing have in common."""
-
     council: str
     session: str
     language: str

@@ -84,7 +84,6 @@ def _sheets(
     new_cards: list[NewCard],
     known: dict[str, Account],
 ) -> bytes:
-    """Return the PDF of these people's new cards."""
     language, meeting = request.user.language, context.meeting
     now = request.site.sessions.hour(context.number)
     printing = Printing(
@@ -105,7 +104,6 @@ def _sheets(
 def _printed(
     person: Person, account: Account, new: NewCard, context: SessionContext, language: str
 ) -> PrintedCard:
-    """Return what is printed on one person's card and slip."""
     kind = next((role for role in person.roles if role in ("delegate", "invitee", "behalf")), None)
     content = translate_name(language, "role", kind or next(iter(person.roles), "observer"))
     group = context.meeting.groups.get(person.group or "")
@@ -121,7 +119,6 @@ def _printed(
 
 
 def _people(context: SessionContext) -> list[Person]:
-    """Return the session's people who get a card, sorted by given name."""
     people = (
         person for person in context.meeting.people.values() if gets_card(context.meeting, person)
     )
@@ -129,6 +126,5 @@ def _people(context: SessionContext) -> list[Person]:
 
 
 def _accounts(request: PageRequest) -> dict[str, Account]:
-    """Return the open accounts by person."""
     every = accounts.list_accounts(request.site.auth)
     return {account.person: account for account in every if not account.closed}

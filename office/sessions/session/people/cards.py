@@ -18,7 +18,6 @@ BORDER = 4  # modules of quiet around the code, as its standard asks
 
 
 def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
-    """Return the sheets: five people on each, a card on the left, its slip on the right."""
     paper = A4PdfWriter(
         printing.language, text(printing.language, "office.way_cards"), printing.now
     )
@@ -36,7 +35,6 @@ def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
 
 
 def _draw_cuts(paper: A4PdfWriter, rows: int) -> None:
-    """Draw the lines along which the cards and slips are cut."""
     bottom = TOP + rows * HEIGHT
     for x in (LEFT, LEFT + WIDTH, LEFT + WIDTH + GAP, LEFT + 2 * WIDTH + GAP):
         paper.cut(x, TOP - 4, x, bottom + 4)
@@ -87,7 +85,6 @@ def _draw_slip(
 
 
 def _draw_name(paper: A4PdfWriter, x: float, y: float, width: float, name: str) -> None:
-    """Write a name on at most two lines, as large as it fits."""
     for size in (14, 13, 12, 11, 10, 9):
         paper.write_in(SERIF, size, bold=True)
         widest = max((paper.get_string_width(word) for word in name.split()), default=0)
@@ -109,7 +106,6 @@ def _draw_line(
     bold: bool = True,
     align: str = "L",
 ) -> None:
-    """Write one line, smaller where it would not fit."""
     paper.write_in(family, paper.fitting(content, family, size, width, 5.5), bold=bold)
     paper.set_xy(x, y)
     paper.put(width, size * 0.45, content, align)
@@ -128,7 +124,6 @@ def _draw_code(paper: A4PdfWriter, x: float, y: float, digits: str) -> None:
 
 
 def _runs(row: Sequence[int]) -> list[tuple[int, int]]:
-    """Return where the dark stretches of a row begin and end."""
     runs: list[tuple[int, int]] = []
     start = None
     for place, dark in enumerate([*row, 0]):

@@ -1,7 +1,4 @@
-"""Adds a remote room to a session, and removes one that was added by mistake.
-
-A remote room (điểm cầu) is a room elsewhere that joins the hall by video.
-"""
+"""Adds a remote room to a session, and removes one that was added by mistake."""
 
 from itertools import count
 
@@ -24,12 +21,10 @@ from office.sessions.session.people.views import render_people
 
 
 def index(request: PageRequest) -> Response:
-    """Lead to the list of people, with the rooms unfolded."""
     return request.redirect(f"{get_session(request).path}/people?rooms#rooms")
 
 
 def change(request: PageRequest) -> Response:
-    """Add the remote room that the form names, or remove an empty one."""
     context = get_session(request)
     try:
         if "remove" in request.form:
@@ -42,7 +37,6 @@ def change(request: PageRequest) -> Response:
 
 
 def _add(request: PageRequest, context: SessionContext) -> None:
-    """Add a remote room under the form's name, and refuse a name that a room already has."""
     rooms = context.meeting.rooms
     name = within(" ".join(request.form.get("room_name", "").split()), MAX_TITLE_LENGTH)
     if any(wording(room.name) == wording(name) for room in rooms.values()):

@@ -1,7 +1,4 @@
-"""Filters a session's list of people, and turns a filled-in form into a person.
-
-A remote room is a room elsewhere that joins the hall by video.
-"""
+"""Filters a session's list of people, and turns a filled-in form into a person."""
 
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
@@ -51,7 +48,6 @@ def remote_rooms(meeting: Meeting) -> list[RemoteRoom]:
 
 
 def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:
-    """Return the people of one kind whose name, id or seat matches `asked`, by given name."""
     seated = find_by_seat(meeting, asked)
     people = (
         person
@@ -66,7 +62,6 @@ def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:
 
 
 def is_of(person: Person, kind: str) -> bool:
-    """Return whether a person is of one of the `KINDS` by which the list is filtered."""
     staff = bool(STAFF & set(person.roles)) and not person.mandate
     match kind:
         case "delegates":
@@ -101,7 +96,6 @@ def parse_person_form(
 
 
 def free_seats(meeting: Meeting, person: Person | None) -> list[str]:
-    """Return the seats somebody could have: the free ones and their own."""
     taken = {entry.seat for entry in meeting.people.values() if entry.seat}
     own = person.seat if person else None
     known = [seat.id for seat in meeting.plan.seats if seat.id not in taken or seat.id == own]
@@ -109,7 +103,6 @@ def free_seats(meeting: Meeting, person: Person | None) -> list[str]:
 
 
 def gets_card(meeting: Meeting, person: Person) -> bool:
-    """Return whether somebody needs a sign-in card, to attend or to help run the sitting."""
     return bool((ATTENDING | LEADING) & roles_anywhere(meeting, person.id))
 
 

@@ -10,7 +10,6 @@ from office.sessions.session.access import upcoming_sessions
 
 
 def people(request: PageRequest) -> Iterator[Hit]:
-    """Yield everybody, to be found by name, office, delegate group, seat or code."""
     seen: set[str] = set()
     for context in (entry for entry in reversed(upcoming_sessions(request)) if entry.roles):
         seats = {seat.id: seat.label or seat.id for seat in context.meeting.plan.seats}

@@ -32,7 +32,6 @@ from office.sessions.session.start.rules import has_card_and_pin
 
 
 def people(request: PageRequest) -> Response:
-    """Show the session's people by given name, or those who match the search."""
     return render_people(request, get_session(request))
 
 
@@ -53,7 +52,6 @@ def add(request: PageRequest) -> Response:
 
 
 def add_clerk(request: PageRequest) -> Response:
-    """List one of the Office's clerks, from their account."""
     context = get_session(request)
     if clerk := _unlisted_clerks(request, context).get(request.form.get("person", "")):
         known = context.meeting.people.get(clerk.id)
@@ -90,7 +88,6 @@ def _unlisted_clerks(request: PageRequest, context: SessionContext) -> dict[str,
 
 
 def detail(request: PageRequest) -> Response:
-    """Show one person with the form to correct what is known of them."""
     context = get_session(request)
     return _render_person(request, context, _get_person(request, context))
 
@@ -115,7 +112,6 @@ def end_mandate(request: PageRequest) -> Response:
 
 
 def appoint_chair(request: PageRequest) -> Response:
-    """Let another member of the presidium open the session."""
     context = get_session(request)
     person = _get_person(request, context)
     try:
@@ -128,7 +124,6 @@ def appoint_chair(request: PageRequest) -> Response:
 def _change(
     request: PageRequest, context: SessionContext, person: Person, wanted: Person
 ) -> Response:
-    """Replace a person with `wanted`, or show their page again with the refusal."""
     try:
         require_unchanged(request, person)
         if wanted.name != person.name:
@@ -173,7 +168,6 @@ def _get_person(request: PageRequest, context: SessionContext) -> Person:
 def render_people(
     request: PageRequest, context: SessionContext, error: UserError | None = None
 ) -> Response:
-    """Render the list of people, with its forms for cards, new people and remote rooms."""
     asked, kind = request.query.get("q", "").strip()[:60], request.query.get("kind", "")
     kind = kind if kind in rules.KINDS else "everybody"
     known = {account.person: account for account in accounts.list_accounts(request.site.auth)}
@@ -225,7 +219,6 @@ def render_people(
 def _render_person(
     request: PageRequest, context: SessionContext, person: Person, error: UserError | None = None
 ) -> Response:
-    """Render one person's page, with their account and the form that corrects them."""
     accounted = {account.person: account for account in accounts.list_accounts(request.site.auth)}
     return render(
         request,
@@ -247,7 +240,6 @@ def _render_person(
 def _choices(
     request: PageRequest, context: SessionContext, person: Person | None
 ) -> dict[str, object]:
-    """Return what the form has to choose from, and what was typed into it."""
     meeting = context.meeting
     shown_person = person
     if request.form and "name" in request.form:

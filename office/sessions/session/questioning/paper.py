@@ -1,7 +1,6 @@
 """Builds the printed report on questioning: figures, questions, owed answers and promises.
 
-Questioning (chất vấn) is the part of a session in which delegates question office holders. A form
-is a question handed in in writing, and a promise is a commitment made in an answer.
+A form is a question handed in in writing, and a promise is a commitment made in an answer.
 """
 
 from msgspec.structs import replace
@@ -24,8 +23,6 @@ FIGURES = ("groups", "forms", "asked", "aloud", "received", "owed", "overdue", "
 
 
 def paper(print_request: PrintRequest, results: PromiseResults) -> Printout:
-    """Return the report as it stands now, ready to be printed."""
-
     def make(request: PrintRequest) -> Printout:
         questioning = report(request.meeting, day_of(request.now), whole=print_request.meeting)
         return replace(blank(KEY, request), blocks=_blocks(request, questioning, results))
@@ -36,7 +33,6 @@ def paper(print_request: PrintRequest, results: PromiseResults) -> Printout:
 def _blocks(
     print_request: PrintRequest, questioning: Report, results: PromiseResults
 ) -> tuple[Block, ...]:
-    """Return the report's body: the totals, then the tables of questions and of promises."""
     return (
         *fact_lines(
             (report_text(print_request, f"sum_{key}"), str(getattr(questioning.figures, key)))
@@ -53,7 +49,6 @@ def _blocks(
 
 
 def report_text(print_request: PrintRequest, key: str, **values: object) -> str:
-    """Return the text `office.questioning_<key>` in the report's language."""
     return text(print_request.language, f"office.questioning_{key}", **values)
 
 
@@ -69,7 +64,6 @@ def _questions(print_request: PrintRequest, questioning: Report) -> Table:
 
 
 def _row(print_request: PrintRequest, number: int, line: ReportedQuestion) -> tuple[str, ...]:
-    """Return a question's cells: number, asker, who was asked, its text and its outcome."""
     question = line.question
     content = ". ".join(value for value in (question.topic, line.text) if value)
     group = print_request.meeting.questioning.groups.get(question.group or "")
@@ -83,7 +77,6 @@ def _row(print_request: PrintRequest, number: int, line: ReportedQuestion) -> tu
 
 
 def result(print_request: PrintRequest, line: ReportedQuestion) -> str:
-    """Return what became of a question, with the day until which an answer is owed."""
     answer = line.question.answer
     due = format_iso_date(answer.due) if answer else ""
     content = text(print_request.language, f"words.question_stage.{line.stage}", due=due)
@@ -107,7 +100,6 @@ def _promises(print_request: PrintRequest, questioning: Report, results: Promise
 def _promise_row(
     print_request: PrintRequest, number: int, promise: Promise, results: PromiseResults
 ) -> tuple[str, ...]:
-    """Return the table's row for one promise, with what has become of it."""
     now = promise.wording
     due = format_iso_date(now.due) if now.due else report_text(print_request, "no_due")
     outcome = report_text(print_request, "not_followed")
@@ -120,7 +112,6 @@ def _promise_row(
 
 
 def asker(print_request: PrintRequest, question: Question) -> str:
-    """Return the asker's name and, for a question form, the day on which it was handed in."""
     name = name_of(print_request, question.person)
     if not question.form:
         return name
@@ -129,18 +120,15 @@ def asker(print_request: PrintRequest, question: Question) -> str:
 
 
 def form_day(meeting: Meeting, question: Question) -> str:
-    """Return the day on which a form was handed in, as the clerk has noted it."""
     return format_iso_date(question.day or day_of(meeting.hours.of(question.asked_at)).isoformat())
 
 
 def name_of(print_request: PrintRequest, person: str) -> str:
-    """Return what somebody is called."""
     known = told_apart(print_request.meeting).get(person)
     return known.name if known else person
 
 
 def who(print_request: PrintRequest, person: str) -> str:
-    """Return an office-holder with office and body."""
     holder = print_request.meeting.questioning.office_holders.get(person)
     name = name_of(print_request, person)
     if holder is None:

@@ -10,16 +10,12 @@ from office.kit.hooks import Hook, Reach
 
 
 class PromiseResult(NamedTuple):
-    """What has become of one promise: a verdict, and the tasks that it rests on."""
-
     shape: str  # a kind of the macro `state`
     verdict: str  # in the user's language, as are the tasks
     tasks: Sequence[str]
 
 
 class PromiseResults(Struct, frozen=True):
-    """What has become of the promises of a session."""
-
     by_id: dict[str, PromiseResult] = {}
     counts: dict[str, int] = {}  # by the catalogue key of a verdict
 

@@ -1,8 +1,6 @@
 """Turns each form of the questioning page into a command.
 
-Questioning is the part of a session in which delegates question office holders. A group is a topic
-chosen for it, and sorting a question assigns it to a group. `ticked` has the values of the form's
-checkboxes.
+`ticked` has the values of the form's checkboxes.
 """
 
 from collections.abc import Callable, Mapping
@@ -59,7 +57,6 @@ def _sort_question(form: Form, ticked: Ticked) -> Command:
 
 
 def _defer_answer(form: Form, ticked: Ticked) -> Command:
-    """Return the command that has a question answered in writing, for the form's reason."""
     try:
         reason = InWriting(form.get("why", ""))
     except ValueError:
@@ -104,7 +101,6 @@ ACTS: dict[str, Callable[[Form, Ticked], Command]] = {
 
 
 def parse_command(action: str, form: Form, ticked: Ticked) -> Command:
-    """Return the command for a form's action, or raise NotFound for an unknown action."""
     if action not in ACTS:
         raise NotFound
     return ACTS[action](form, ticked)

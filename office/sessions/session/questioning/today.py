@@ -16,7 +16,6 @@ from office.sessions.session.access import SessionContext, upcoming_sessions
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield each answer that the current session is still owed."""
     for context in upcoming_sessions(request):
         if context.roles & QUESTION_TIME_ROLES:
             yield from _todos(request, context)

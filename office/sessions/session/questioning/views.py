@@ -1,9 +1,4 @@
-"""The pages of questioning: preparing it, following it up, and its report on paper.
-
-Questioning is the part of a session in which delegates question office holders (respondents). A
-group is a topic chosen for it, and sorting a question assigns it to a group. A promise is a
-commitment made in an answer.
-"""
+"""The pages of questioning: preparing it, following it up, and its report on paper."""
 
 from functools import partial
 
@@ -60,12 +55,10 @@ FIELDS = 60
 
 
 def index(request: PageRequest) -> Response:
-    """Show who can be questioned on what, every question, and every promise."""
     return _front(request, get_session(request))
 
 
 def change(request: PageRequest) -> Response:
-    """Run the command that one of the page's forms asks for."""
     context = get_session(request)
     action = request.path["act"]
     try:
@@ -100,7 +93,6 @@ def _check_against_saved(request: PageRequest, context: SessionContext, command:
 
 
 def show_report(request: PageRequest) -> Response:
-    """Show the report to be printed."""
     context = get_session(request)
     printout = _build_report(request, context)
     place = f"{context.path}/questioning"
@@ -110,7 +102,6 @@ def show_report(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
-    """Hand out the report as a PDF."""
     return send_pdf(request, _build_report(request, get_session(request)))
 
 
@@ -127,7 +118,6 @@ def _report_context(request: PageRequest, context: SessionContext) -> PrintReque
 
 
 def _promise_results(request: PageRequest, context: SessionContext) -> PromiseResults:
-    """Return what has become of the session's promises, from the package that follows them up."""
     for hook in implementations_of(PROMISE_RESULTS):
         return hook(request, context.number)
     return PromiseResults()
@@ -201,7 +191,6 @@ def _contest_days(request: PageRequest, meeting: Meeting) -> dict[str, str]:
 
 
 def _choices(meeting: Meeting) -> dict[str, object]:
-    """Return what the fields of the forms offer."""
     items = (meeting.items[key] for key in meeting.agenda)
     issue_groups = [
         group for group in meeting.questioning.groups.values() if group.stage != GroupStage.DROPPED
@@ -229,7 +218,6 @@ def _choices(meeting: Meeting) -> dict[str, object]:
 
 
 def _rights(context: SessionContext) -> dict[str, bool]:
-    """Return whether the user may adopt groups, and record the receipt of written answers."""
     return {
         "may_adopt": bool(AdoptGroups.allowed & context.roles),
         "may_receive": bool(ReceiveAnswer.allowed & context.roles),

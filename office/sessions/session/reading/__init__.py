@@ -45,21 +45,16 @@ _GRAVITY = {Severity.ERROR: 0, Severity.WARNING: 1, Severity.NOTE: 2}
 
 
 class Reading(Struct, frozen=True):
-    """The session that was read from files, and their problems, the gravest first."""
-
     plan: SessionPlan
     problems: tuple[Problem, ...]
     review: Review = Review()
 
     @property
     def acceptable(self) -> bool:
-        """Whether the session may be stored."""
         return all(problem.severity is not Severity.ERROR for problem in self.problems)
 
 
 class Source(Struct, frozen=True):
-    """A file that was opened: its sheets, its JSON, or why it can't be read."""
-
     name: str
     grids: tuple[Grid, ...] = ()
     json: bytes = b""
@@ -75,7 +70,6 @@ def open_source(data: bytes, name: str = "") -> Source:
 
 
 def read_session(data: bytes) -> Reading:
-    """Read one file, with the likely answer to each question."""
     return read_sources((open_source(data),), Decisions())
 
 
@@ -108,7 +102,6 @@ def with_first_day(decisions: Decisions, day: str) -> Decisions:
 
 
 def _tables(sources: tuple[Source, ...], findings: Findings) -> Tables:
-    """Return the rows of all sheets, or of a single JSON file."""
     if not any(source.json for source in sources):
         return read_sheets((grid for source in sources for grid in source.grids), findings)
     if len(sources) > 1:
@@ -122,6 +115,5 @@ def _check_lengths(tables: Tables) -> None:
 
 
 def _lacking(problem: Problem) -> str | None:
-    """Return the table whose absence a problem reports, or None."""
     missing = problem.key == "office.import.sheet_missing"
     return problem.field if missing else _LACKS.get(problem.key)

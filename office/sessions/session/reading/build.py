@@ -1,9 +1,4 @@
-"""From the rows of a file to a session's records: the session itself, its people and its rooms.
-
-`row.report` notes a problem for the import's preview, and `row.needed` reports an empty field.
-`Entries` are records, each paired with its row. A delegation is a delegate group: the delegates of
-one constituency.
-"""
+"""From the rows of a file to a session's records: the session itself, its people and its rooms."""
 
 import re
 from collections import Counter
@@ -80,7 +75,6 @@ def _session(row: Row) -> PlannedSession:
 
 
 def _dated(session: PlannedSession, sittings: list[PlannedSitting]) -> PlannedSession:
-    """Return the session with missing dates taken from its first and last sittings."""
     days = [sitting.date for sitting in sittings if sitting.date]
     return replace(
         session,
@@ -90,7 +84,6 @@ def _dated(session: PlannedSession, sittings: list[PlannedSitting]) -> PlannedSe
 
 
 def _rooms(tables: Tables) -> Entries[RemoteRoom]:
-    """Return the remote rooms: those listed, or those the delegates' rows speak of."""
     listed = tables.of("rooms")
     if listed:
         result = [(row, RemoteRoom(id=row.needed("id"), name=row.needed("name"))) for row in listed]
@@ -119,14 +112,12 @@ def _room(row: Row, rooms: dict[str, str]) -> str:
 
 
 def _names(rooms: Entries[RemoteRoom]) -> dict[str, str]:
-    """Map each room's normalised name, and its id, to its id."""
     return {normalize_text(name): room.id for _, room in rooms for name in (room.name, room.id)}
 
 
 def _delegates(
     tables: Tables, rooms: dict[str, str], session: PlannedSession
 ) -> Entries[PlannedDelegate]:
-    """Return the delegates who have an id and a name, and report ids that were generated."""
     rows = tables.of("delegates")
     ids, roles = _ids(tables, "delegates", "DB{:03}"), roles_of(rows, session)
     if bare := [row for row in rows if ids[row] and not row.has("id")]:
@@ -149,7 +140,6 @@ def _ids(tables: Tables, table: str, form: str) -> dict[Row, str]:
 
 
 def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> PlannedDelegate:
-    """Return a row's delegate. A group that has only a number is given a name."""
     number, district = row.ordinal("delegation_no"), row.text("district")
     delegation = row.text("delegation")
     if number is not None and not delegation:
@@ -194,7 +184,6 @@ def _sex(row: Row) -> str:
 
 
 def _groups(delegates: Entries[PlannedDelegate]) -> tuple[DelegateGroup, ...]:
-    """Return the delegate groups that the delegates' rows name, in the order of their numbers."""
     names: dict[int, str] = {}
     for _, delegate in delegates:
         if delegate.delegation_no is not None:
@@ -205,7 +194,6 @@ def _groups(delegates: Entries[PlannedDelegate]) -> tuple[DelegateGroup, ...]:
 def _discussion_groups(
     tables: Tables, delegates: Entries[PlannedDelegate]
 ) -> Entries[DiscussionGroup]:
-    """Return the discussion groups that are listed, or else those that the delegates' rows name."""
     listed = [(row, _discussion_group(row)) for row in tables.of("discussion_groups")]
     if listed:
         return [(row, group) for row, group in listed if group]
@@ -237,7 +225,6 @@ def _discussion_group(row: Row) -> DiscussionGroup | None:
 
 
 def _numbers(text: str) -> tuple[int, ...]:
-    """Return the numbers of a list like `10, 12-19`."""
     numbers: list[int] = []
     for first, last in re.findall(r"(\d{1,3})(?:\s*[-–]\s*(\d{1,3}))?", text, re.ASCII):
         numbers += range(int(first), int(last or first) + 1)
@@ -245,7 +232,6 @@ def _numbers(text: str) -> tuple[int, ...]:
 
 
 def _people(tables: Tables, rooms: dict[str, str]) -> Entries[PlannedPerson]:
-    """Return the guests and staff who have an id, a name and a known duty."""
     entries: Entries[PlannedPerson] = []
     for row, key in _ids(tables, "people", "K{:02}").items():
         name, duty = row.needed("name"), row.needed("role")

@@ -1,8 +1,4 @@
-"""From the rows of a file to the sittings, the agenda and the resolutions to be decided on.
-
-`row.report` notes a problem for the import's preview, and `row.needed` reports an empty field.
-`Entries` are records, each paired with its row. An item's label is its number as written.
-"""
+"""From the rows of a file to the sittings, the agenda and the resolutions to be decided on."""
 
 import re
 from datetime import date, datetime, time, timedelta
@@ -27,8 +23,6 @@ _PARTS = {"sang": "sáng", "chieu": "chiều", "toi": "tối"}
 
 
 class Places:
-    """Which sitting each row of the agenda belongs to."""
-
     def __init__(self) -> None:
         self.by_name: dict[str, str] = {}
         self.dates: dict[str, date | None] = {}
@@ -36,7 +30,6 @@ class Places:
 
 
 def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
-    """Return the sittings listed, or else those that the agenda's rows speak of."""
     places = Places()
     if not tables.of("sittings"):
         return _implied_sittings(tables, places), places
@@ -52,7 +45,6 @@ def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
 
 
 def _sitting(row: Row) -> PlannedSitting:
-    """Return the sitting in a row of the table of sittings, and report a missing date."""
     key, day = row.needed("id"), row.date("date")
     if day is None and not row.has("date"):
         row.report("office.import.missing", "date")
@@ -68,7 +60,6 @@ def _sitting(row: Row) -> PlannedSitting:
 
 
 def _part(name: str, start: time | None) -> str:
-    """Return the part of the day that a name mentions, or else that of the hour."""
     for word in normalize_text(name).split():
         if word in _PARTS:
             return _PARTS[word]
@@ -103,7 +94,6 @@ def _format_day(day: date) -> str:
 
 
 def _implied_sittings(tables: Tables, places: Places) -> Entries[PlannedSitting]:
-    """Return a sitting for every name in the agenda's column of sittings."""
     result: dict[str, tuple[Row, PlannedSitting]] = {}
     for row in tables.of("agenda"):
         name, day, start = row.text("sitting"), row.date("date"), row.clock("start")
@@ -187,7 +177,6 @@ def agenda_of(tables: Tables, places: Places) -> Entries[PlannedItem]:
 
 
 def _item(row: Row, position: int, sitting: str) -> PlannedItem | None:
-    """Return a row's agenda item, or None if it has no title."""
     title = row.needed("title")
     start = row.clock("start")
     minutes = row.minutes("minutes")
@@ -212,7 +201,6 @@ def _item(row: Row, position: int, sitting: str) -> PlannedItem | None:
 
 
 def _kind(row: Row, title: str) -> ItemKind:
-    """Return an item's kind as written, or else guess it and report the guess."""
     written = row.text("kind")
     if known := choose("kinds", written):
         return ItemKind(known)
@@ -240,7 +228,6 @@ def _numbered(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
 
 
 def _side_by_side(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
-    """Mark as parallel the group discussions that start at the same hour of one sitting."""
     hours = [
         (item.sitting, item.start) if item.kind is ItemKind.GROUP_DISCUSSION else None
         for _, item in entries
@@ -254,18 +241,15 @@ def _side_by_side(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
 def _shared(
     hour: tuple[str, time | None] | None, hours: list[tuple[str, time | None] | None]
 ) -> bool:
-    """Return whether a known hour occurs more than once among `hours`."""
     return hour is not None and hour[1] is not None and hours.count(hour) > 1
 
 
 def _related(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
-    """Return the items below their parents: `2.1` below `2`, or as the file says."""
     by_label = {item.label: item.order for _, item in reversed(entries) if item.label}
     return [(row, replace(item, parent=_parent(row, item, by_label))) for row, item in entries]
 
 
 def _parent(row: Row, item: PlannedItem, by_label: dict[str, int]) -> int | None:
-    """Return the order of an item's parent: the one that the row names, or that of its number."""
     above = row.text("parent")
     if above and (above not in by_label or above == item.label):
         row.report("office.import.unknown_item", "parent", value=above)
@@ -274,7 +258,6 @@ def _parent(row: Row, item: PlannedItem, by_label: dict[str, int]) -> int | None
 
 
 def resolutions_of(tables: Tables, agenda: Entries[PlannedItem]) -> Entries[PlannedResolution]:
-    """Return the resolutions listed, or else those the agenda votes on."""
     if listed := tables.of("resolutions"):
         created = [(row, _resolution(row)) for row in listed]
         return [(row, resolution) for row, resolution in created if resolution]
@@ -295,7 +278,6 @@ def _resolution_title(item: PlannedItem) -> str:
 
 
 def _resolution(row: Row) -> PlannedResolution | None:
-    """Return a row's draft resolution, or None if it lacks its number or title."""
     no, title = row.ordinal("no"), row.needed("title")
     if no is None:
         row.report("office.import.missing", "no")

@@ -1,8 +1,4 @@
-"""From the rows of a file to questioning: who can be questioned, on what, and who answers.
-
-Questioning is the part of a session in which delegates question office holders. A group of issues
-is a topic chosen for it. `row.report` notes a problem for the import's preview.
-"""
+"""From the rows of a file to questioning: who can be questioned, on what, and who answers."""
 
 import re
 from collections.abc import Iterable
@@ -27,8 +23,6 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Holders:
-    """The office holders who can be questioned, and everybody's ids by normalised name or id."""
-
     entries: Entries[PlannedHolder]
     named: dict[str, tuple[str, ...]]
 
@@ -48,7 +42,6 @@ class Holders:
 def office_holders_of(
     tables: Tables, all_people: Iterable[PlannedDelegate | PlannedPerson]
 ) -> Holders:
-    """Return the office-holders of a file; whoever is not among its people is reported."""
     holders = Holders([], _names(all_people))
     seen: set[str] = set()
     for row in tables.of("office_holders"):
@@ -77,7 +70,6 @@ def _names(everybody: Iterable[PlannedDelegate | PlannedPerson]) -> dict[str, tu
 def issue_groups_of(
     tables: Tables, holders: Holders, agenda: Entries[PlannedItem]
 ) -> Entries[PlannedIssueGroup]:
-    """Return the groups of issues of a file, in its order."""
     listed = {holder.person for _, holder in holders.entries}
     items = [item for _, item in agenda]
     result = [

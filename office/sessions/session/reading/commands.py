@@ -1,7 +1,6 @@
 """Turns a session that was read from files into the `Plan` that the hub stores.
 
-A `SessionPlan` is the session as its files state it. The functions here convert its records, one
-kind each, to those of the hub (the server that runs sittings).
+A `SessionPlan` is the session as its files state it.
 """
 
 from collections.abc import Sequence
@@ -166,7 +165,6 @@ def _person(person: PlannedPerson) -> Person:
 
 
 def _rooms(plan: SessionPlan) -> tuple[Room, ...]:
-    """Return the plenary hall, a room for each discussion group, and the remote rooms."""
     hall = Room(id=HALL, name=text("vi", "office.import.hall_named"))
     known = {group.no for group in plan.groups}
     groups: Sequence[Room] = [

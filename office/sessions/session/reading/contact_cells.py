@@ -14,7 +14,6 @@ _CUT_ADDRESS = re.compile(r"(?i)(?<![\w@.-])(?!e?-?mail\b)[^\W\d][\w.]*[ ,]$")
 
 
 def find_contact(cell: str) -> tuple[str, str]:
-    """Return a cell's first address and first phone number. Either may be empty."""
     match = _ADDRESS.search(cell)
     address = ""
     if match and not _CUT_ADDRESS.search(cell[: match.start()]):

@@ -70,7 +70,6 @@ class SessionDraft:
     stated: set[str]
 
     def plan(self) -> SessionPlan:
-        """Return the records without their rows."""
         return SessionPlan(
             session=self.session,
             sittings=tuple(sitting for _, sitting in self.sittings),

@@ -45,7 +45,6 @@ SCHEMA = msgspec.json.decode((_FOLDER / "tables.json").read_bytes(), type=Schema
 
 @cache
 def _choices(subject: str) -> dict[str, str]:
-    """Map every normalised spelling in one of the wordings to its key."""
     wording: Wording = getattr(WORDINGS, subject)
     return {normalize_text(name): key for key in wording for name in (key, *wording[key])}
 

@@ -1,8 +1,7 @@
 """Reads when items begin and how long they take, and puts them in order by it.
 
-The rows are those of an imported programme. `part` is the part of the day: "sáng" (morning),
-"chiều" (afternoon) or "tối" (evening). `row.put` sets a field, and `row.fill` only an empty one. A
-run is an item with a stated hour or length, and the items below it that have neither.
+`part` is the part of the day: "sáng" (morning), "chiều" (afternoon) or "tối" (evening). A run is an
+item with a stated hour or length, and the items below it that have neither.
 """
 
 import re
@@ -40,7 +39,6 @@ def read_hours(row: Row, announced: time | None, part: str) -> time | None:
 
 
 def _sort_cells(row: Row, part: str) -> None:
-    """Put a length under `minutes` and hours under `time`, whichever column had them."""
     for field in ("time", "minutes"):
         if half := re.fullmatch(r"([0-5])[.,]5 ?(giờ|tiếng|h)", row.written(field)):
             row.put(field, int(half[1]) * 60 + 30)
@@ -67,7 +65,6 @@ def _hours(row: Row, field: str) -> list[time]:
 
 
 def _is_length(row: Row, part: str) -> bool:
-    """Return whether the column `Thời gian` holds a length and not a time of day."""
     if as_minutes(row.value("time"))[0] is None:
         return False
     hours = _hours(row, "time")
@@ -92,7 +89,6 @@ def _as_24_hours(hour: time, part: str) -> time:
 
 
 def _report_unread(row: Row) -> None:
-    """Report each time cell that has digits but could not be read."""
     for field in ("time", "start", "end"):
         text = row.written(field)
         when = extract_times(text)
@@ -138,7 +134,6 @@ def _share(run: list[Row], until: time | None, headings: set[Row]) -> None:
 
 
 def _is_merged(row: Row) -> bool:
-    """Return whether one of a row's time cells is merged with the cell above."""
     return any(
         row.fields[value].merged for value in ("time", "start", "minutes") if value in row.fields
     )

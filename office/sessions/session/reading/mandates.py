@@ -1,8 +1,6 @@
 """Reads from a person's own row whether they vote, and asks where a remark leaves a doubt.
 
-The rows are those of an imported list of people, and `row.key` is the name. `row.doubt` asks the
-clerk on the preview and returns the answer; its first choice holds until then. The answers are
-DELEGATES, PEOPLE (guests and staff), KEEP and SKIP.
+The answers are DELEGATES, PEOPLE (guests and staff), KEEP and SKIP.
 """
 
 import re
@@ -17,7 +15,6 @@ DELEGATES, PEOPLE = LISTS = "delegates", "people"
 
 
 def is_guest(row: Row) -> bool:
-    """Return whether a row's columns or remarks say that the person has no vote."""
     denied = row.has("votes") and as_flag(row.value("votes")) == (False, None)
     staff = choose("duties", row.written("standing")) not in (None, "secretary")
     called = any(
@@ -45,12 +42,10 @@ def ask_remarks(row: Row) -> str | None:
 
 
 def _remarks(row: Row) -> list[str]:
-    """Return the texts of a row in which a remark about the person may stand."""
     return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
 
 
 def _matching_remark(pattern: str, row: Row) -> str:
-    """Return the first remark that matches a pattern, as a whole or in one of its clauses."""
     for text in (remark for remark in _remarks(row) if remark not in row.key):
         if any(
             search_words(pattern, value)

@@ -1,10 +1,4 @@
-"""Says which rows of a programme are items, which are headings, and what is part of what.
-
-A block is one table of an imported file. `row.key` is a row's title, `row.texts` are its cells, and
-`row.across` says that one text spans several columns. `row.why` is the reason why a row is left
-out, and `row.wanted` says that the clerk has chosen to keep it. `doubt` and `put_question` ask the
-clerk on the preview; the first choice holds until they answer.
-"""
+"""Says which rows of a programme are items, which are headings, and what is part of what."""
 
 import re
 from collections.abc import Iterator
@@ -40,7 +34,6 @@ NUMBERS = 2  # the depth of `1`, `2`, `3`
 
 
 def read_outline(blocks: list[Block]) -> None:
-    """Split a programme's rows into items, and leave out headings, breaks and continued lines."""
     firsts = {block.sheet.id: block for block in reversed(blocks)}
     for block in blocks:
         ask_around(block, is_first=firsts[block.sheet.id] is block)
@@ -54,7 +47,6 @@ def read_outline(blocks: list[Block]) -> None:
 
 
 def _candidates(block: Block) -> list[Row]:
-    """Return the rows that are not left out yet."""
     return [row for row in block.rows if not row.why]
 
 
@@ -84,7 +76,6 @@ def _read_block(block: Block, following: list[Row]) -> None:
 
 
 def _headed(rows: list[Row], start: int) -> Iterator[Row]:
-    """Yield the rows from `start` on, up to the next that announces a day or half-day."""
     below = (rows[at] for at in range(start, min(len(rows), start + MOST_HEADED)))
     return takewhile(lambda row: not _announces(row, row.key or " ".join(row.texts)), below)
 
@@ -131,13 +122,11 @@ def _split(row: Row) -> list[Row]:
 
 
 def _hour_lines(row: Row, field: str) -> list[str]:
-    """Return a cell's lines if each begins with its own hour, and otherwise none."""
     lines = row.lines(field)
     return lines if all(split_hours(line)[0] and line[-1] not in "-–" for line in lines) else []
 
 
 def _part(row: Row, items: list[str], at: int) -> Row:
-    """Return the row for item number `at` of a split row, with its share of the other cells."""
     cells = dict(row.fields)
     for field, cell in row.fields.items():
         hours = field in ("time", "start", "end")
@@ -155,7 +144,6 @@ def _part(row: Row, items: list[str], at: int) -> Row:
 
 
 def _unpack(row: Row) -> None:
-    """Move a number, hours and a length that were typed with the title into their own fields."""
     marker, title = split_marker(row.key)
     hours, title = split_hours(title)
     if (aside := _ASIDE.search(title)) and not row.has("minutes") and not tells_time(title):
@@ -168,7 +156,6 @@ def _unpack(row: Row) -> None:
 
 
 def _take_title(row: Row) -> None:
-    """Make a row's longest text its title."""
     title = max(row.texts, key=len, default="")
     for field in [value for value in row.fields if row.written(value) == title]:
         row.put(field, None)
@@ -213,7 +200,6 @@ def _heads_nothing(row: Row, below: Row | None) -> bool:
 
 
 def _announces(row: Row, text: str) -> bool:
-    """Return whether a row announces a day or half-day, and is not an item that mentions one."""
     if not row.key:
         return not (row.numbered and len(row.texts) > 1) and any(map(tells_time, row.texts))
     business = ":" in text and search_words(
@@ -249,14 +235,12 @@ def _split_half_day(row: Row) -> bool:
 
 
 def _runs_over(row: Row) -> bool:
-    """Return whether a row continues the title or presenter of the row above."""
     if any(row.has(time) and not row.fields[time].merged for time in TIMES) or row.across:
         return False
     return row.key[0].islower() or row.key[0] == "(" if row.key else row.has("presenter")
 
 
 def _append(row: Row, above: Row) -> None:
-    """Add a continued row's title and presenter to the row above."""
     for field, between in (("title", " "), ("presenter", "; ")):
         parts = dict.fromkeys(filter(None, (above.written(field), row.written(field))))
         if field not in above.corrected:
@@ -291,7 +275,6 @@ def parents(rows: list[Row]) -> dict[Row, Row]:
 
 
 def _is_parent_of(parent: Row, row: Row) -> bool:
-    """Return whether a more deeply numbered row is a part of `parent`."""
     label, above = (
         entry.written("order").replace(",", ".").rstrip(".)") for entry in (row, parent)
     )

@@ -10,8 +10,6 @@ from hub.meeting.people import Role
 
 
 class DelegateRole(StrEnum):
-    """What a delegate is at this session."""
-
     CHAIR = "chair"
     VICE_CHAIR = "vice_chair"
     SECRETARY = "secretary"
@@ -19,8 +17,6 @@ class DelegateRole(StrEnum):
 
 
 class PlannedSession(Struct, frozen=True, kw_only=True):
-    """What the session is called, when and where it sits, and the totals the office states."""
-
     province: str = ""
     level: str = ""
     council: str = ""
@@ -37,8 +33,6 @@ class PlannedSession(Struct, frozen=True, kw_only=True):
 
 
 class PlannedSitting(Struct, frozen=True, kw_only=True):
-    """One sitting, with its hours as far as they are known."""
-
     id: str
     date: datetime.date | None = None
     part: str = ""
@@ -48,8 +42,6 @@ class PlannedSitting(Struct, frozen=True, kw_only=True):
 
 
 class PlannedItem(Struct, frozen=True, kw_only=True):
-    """One item of the agenda; `order` is its place, `label` its number as written."""
-
     order: int
     title: str
     label: str = ""
@@ -66,8 +58,6 @@ class PlannedItem(Struct, frozen=True, kw_only=True):
 
 
 class PlannedResolution(Struct, frozen=True, kw_only=True):
-    """A draft resolution the session is to decide on."""
-
     no: int
     title: str
     number: str = ""
@@ -93,8 +83,6 @@ class DelegateGroup(Struct, frozen=True, kw_only=True):
 
 
 class PlannedDelegate(Struct, frozen=True, kw_only=True):
-    """A delegate; the name stands as the office wrote it."""
-
     id: str
     name: str
     sex: str = ""
@@ -114,8 +102,6 @@ class PlannedDelegate(Struct, frozen=True, kw_only=True):
 
 
 class PlannedPerson(Struct, frozen=True, kw_only=True):
-    """Somebody who takes part without a mandate: staff, invitee, attendee on behalf."""
-
     id: str
     name: str
     role: Role
@@ -126,15 +112,11 @@ class PlannedPerson(Struct, frozen=True, kw_only=True):
 
 
 class RemoteRoom(Struct, frozen=True, kw_only=True):
-    """A remote room (điểm cầu) that takes part."""
-
     id: str
     name: str
 
 
 class PlannedHolder(Struct, frozen=True, kw_only=True):
-    """Somebody who can be questioned: the person's id, the office held, the body led."""
-
     person: str
     office: str
     body: str
@@ -153,8 +135,6 @@ class PlannedIssueGroup(Struct, frozen=True, kw_only=True):
 
 
 class SessionPlan(Struct, frozen=True, kw_only=True):
-    """Everything that a file says about a session."""
-
     session: PlannedSession = PlannedSession()
     sittings: tuple[PlannedSitting, ...] = ()
     agenda: tuple[PlannedItem, ...] = ()

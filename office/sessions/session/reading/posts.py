@@ -1,7 +1,7 @@
 """Infers from the delegates' posts who chairs this council. They may also chair another one.
 
-The rows are those of an imported list. Posts are compared in lower case without accents: "chu tich"
-is chair, "pho" vice, "hdnd" People's Council, "chu toa" presiding and "thu ky" secretary.
+Posts are compared in lower case without accents: "chu tich" is chair, "pho" vice, "hdnd" People's
+Council, "chu toa" presiding and "thu ky" secretary.
 """
 
 import re
@@ -28,7 +28,6 @@ Council = tuple[str, str]  # level and place
 
 
 def roles_of(rows: list[Row], session: PlannedSession) -> dict[Row, DelegateRole]:
-    """Return each row's role: the stated one, or else the one that its posts imply."""
     posts = {row: _placed(_posts(row)) for row in rows}
     council = _council(session, [post for held in posts.values() for post in held])
     claims = {row: _claim(held, council) for row, held in posts.items()}
@@ -51,12 +50,10 @@ def _stated(row: Row) -> DelegateRole | None:
 
 
 def _spelt_out(text: str) -> str:
-    """Return a text normalised, with its abbreviations expanded."""
     return _SHORT.sub(lambda match: WORDINGS.abbreviations[match[0]], normalize_text(text))
 
 
 def _posts(row: Row) -> list[str]:
-    """Return the posts that a row names, each normalised and spelt out."""
     held = row.lines("role_vi")
     if _spelt_out(row.written("role_vi")).endswith("chu tich"):
         held[-1] += f" {row.written('body')}"
@@ -80,7 +77,6 @@ def _placed(posts: list[str]) -> list[str]:
 
 
 def _council_in(match: re.Match[str]) -> Council:
-    """Return the level and place of the council that a match names."""
     return match["level"] or "", _AFTER_PLACE.sub("", match["place"]).strip()
 
 
@@ -106,12 +102,10 @@ def _chair_score(post: str, council: Council, *, vice: bool) -> int:
 
 
 def _presides(posts: list[str]) -> bool:
-    """Return whether one of the posts is a place in the session's presidium."""
     return any(re.fullmatch(r"((thanh vien )?doan )?chu toa( ky hop.*)?", post) for post in posts)
 
 
 def _claim(posts: list[str], council: Council) -> int:
-    """Return a score for how surely these posts make their holder the chair."""
     office = max(_chair_score(post, council, vice=False) for post in posts)
     office = office or (_BARE if "chu tich" in posts else 0)
     if _presides(posts) and not any(post.startswith("pho chu tich") for post in posts):
@@ -120,7 +114,6 @@ def _claim(posts: list[str], council: Council) -> int:
 
 
 def _role_unless_chair(posts: list[str], council: Council) -> DelegateRole:
-    """Return the role that these posts give to somebody who is not the chair."""
     vice = "pho chu tich" in posts or any(_chair_score(post, council, vice=True) for post in posts)
     if vice or _presides(posts):
         return DelegateRole.VICE_CHAIR

@@ -60,7 +60,6 @@ def _short(text: str) -> str:
 
 
 def _rows(table: str, value: object, findings: Findings) -> list[Row]:
-    """Return one table's records as rows, and report wrong shapes and unknown keys."""
     records = [value] if table == "session" else value
     if not isinstance(records, list):
         findings.problems.append(Problem(key="office.import.not_a_table", sheet=table))

@@ -1,9 +1,4 @@
-"""Reads a session from sheets and documents as an office writes them.
-
-A block is one table on a sheet, and its caption is the lines above it. `findings` collects problems
-and questions for the import's preview. `row.why` is the reason why a row is left out, and
-`row.across` says that one text spans several columns.
-"""
+"""Reads a session from sheets and documents as an office writes them."""
 
 import re
 from collections.abc import Iterable
@@ -29,7 +24,6 @@ from office.sessions.session.reading.totals import check_totals
 
 
 def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:
-    """Find the session's tables in the sheets, and return their cleaned rows."""
     blocks = read_tables(grids, findings)
     programme = [block for block in blocks if block.table == "agenda"]
     read_roster([block for block in blocks if block.table in LISTS])
@@ -52,7 +46,6 @@ def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:
 
 
 def _take(row: Row, tables: Tables) -> None:
-    """Add a row to its table and report its flaws, unless it is a heading or was left out."""
     if row.table not in ("agenda", *LISTS):
         filled = set(filter(row.has, row.fields)) - {"order"}
         if row.across or (len(filled) < 2 and row.rules.missing(filled)):
@@ -80,7 +73,6 @@ def _session(blocks: list[Block], programme: list[Block], findings: Findings) ->
 
 
 def _schedule(programme: list[Block], tables: Tables) -> None:
-    """Give the programme's items their days, sittings, order, parents and lengths."""
     session, items = tables.of("session")[0], tables.of("agenda")
     first, last = (as_date(session.value(end))[0] for end in ("start", "end"))
     ask_swapped(items, first, last)

@@ -1,11 +1,4 @@
-"""Sorts the rows of an imported list of people into delegates, guests and rows to leave out.
-
-A block is one table of the file, and a section is the rows under one heading. `row.key` is the
-name, `row.texts` are the cells, and `row.across` says that one text spans several columns.
-`row.why` is the reason why a row is left out, and `row.wanted` says that the clerk has chosen to
-keep it. `doubt` and `put_question` ask the clerk on the preview; the first choice holds until they
-answer. `is_nobody` says that a text is not a person's name.
-"""
+"""Sorts the rows of an imported list of people into delegates, guests and rows to leave out."""
 
 import re
 from dataclasses import dataclass, replace
@@ -53,7 +46,6 @@ class Section:
 
 
 def read_roster(blocks: list[Block]) -> None:
-    """Sort the rows of the lists into delegates and guests, and complete their details."""
     ended: dict[tuple[str, str], Section] = {}
     several = sum(block.table == DELEGATES for block in blocks) > 1
     for block in blocks:
@@ -79,7 +71,6 @@ def read_roster(blocks: list[Block]) -> None:
 
 
 def _group_of(block: Block, *, several: bool) -> str:
-    """Return the group that a caption names, or the name of one sheet among several."""
     named = (
         re.search(r"\bTổ (đại biểu|số|\d).*", value, re.I) for value in reversed(block.caption[-3:])
     )
@@ -99,7 +90,6 @@ def _group_of(block: Block, *, several: bool) -> str:
 
 
 def _is_titled(block: Block) -> bool:
-    """Return whether a block's caption names a list of members or a group."""
     return any(
         first_matching_key(WORDINGS.sections, value) in ("members", "group")
         for value in block.caption[-3:]
@@ -174,12 +164,10 @@ def _is_heading(row: Row, section: Section, rich: bool) -> bool:
 
 
 def _names_section(text: str) -> bool:
-    """Return whether a text is a known heading of a section, and not a person's name."""
     return is_nobody(text) and first_matching_key(WORDINGS.sections, text) is not None
 
 
 def _is_title(row: Row) -> bool:
-    """Return whether a row's only text spans the table or is not capitalised like a name."""
     return len(row.texts) == 1 and (row.across or row.key != row.key.title())
 
 
@@ -214,7 +202,6 @@ def _under(row: Row, section: Section, block: Block) -> Section:
 
 
 def _of_group(row: Row, heading: str, above: Section) -> str:
-    """Return the list to which the rows under a group's heading belong, and ask if in doubt."""
     if _is_other_unit(heading, above.group):
         return _ask_section(row, PEOPLE)
     return _ask_section(row, DELEGATES) if above.group and above.table != DELEGATES else DELEGATES
@@ -234,7 +221,6 @@ def _is_other_unit(heading: str, before: str) -> bool:
 
 
 def _is_place(heading: str) -> bool:
-    """Return whether a heading looks like a place's name: a few capitalised words."""
     words = re.findall(r"\w+", unbracketed(heading))
     return len(words) < 5 and all(word[0].isupper() for word in words) and not is_nobody(heading)
 
@@ -252,7 +238,6 @@ def _continues(row: Row, section: Section) -> bool:
 
 
 def _ask_section(row: Row, likely: str) -> str:
-    """Ask which list the rows under a heading belong to, and return the answer."""
     return row.put_question("section", "", choices(likely, *LISTS, SKIP))
 
 
@@ -273,7 +258,6 @@ def _after_break(row: Row, section: Section) -> Section:
 
 
 def _place(row: Row, section: Section) -> None:
-    """Put a row among the delegates or the guests, or leave it out, as its section says."""
     table = PEOPLE if section.table == DELEGATES and is_guest(row) else section.table
     table = row.answer if row.answer in LISTS else table
     if table == SKIP:
@@ -308,7 +292,6 @@ def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
 
 
 def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
-    """Ask whether a row is a delegate if a remark, its name or an `odd` look raises a doubt."""
     answer = ask_remarks(row)
     if answer == PEOPLE:
         _place(row, Section(PEOPLE))
@@ -332,7 +315,6 @@ def _ask_twice(rows: list[Row]) -> None:
 
 
 def _differ(first: Row, other: Row) -> bool:
-    """Return whether two rows differ in an identifying field that both have."""
     both = (value for value in _TELLING if first.has(value) and other.has(value))
     return any(
         normalize_text(first.written(value)) != normalize_text(other.written(value))

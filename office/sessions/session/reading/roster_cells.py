@@ -1,9 +1,4 @@
-"""Puts together what lists of people spread over cells: names, sex and year, groups.
-
-The rows are those of an imported list. `row.key` is the name, `row.why` the reason why a row is
-left out, and `row.corrected` the cells that the clerk has retyped. `row.put` sets a field, and
-`row.fill` only an empty one. Questions go to the clerk, on the import's preview.
-"""
+"""Puts together what lists of people spread over cells: names, sex and year, groups."""
 
 import re
 from itertools import count
@@ -51,7 +46,6 @@ def one_each(row: Row) -> list[Row]:
 
 
 def complete_names(rows: list[Row]) -> None:
-    """Give each row its whole name and nothing else in the field `name`."""
     both = [row for row in rows if row.has("name") and row.has("given")]
     # Beside whole names, a column of given names only serves to sort by.
     sorting = 2 * sum(
@@ -69,13 +63,11 @@ def complete_names(rows: list[Row]) -> None:
 
 
 def _append(row: Row, field: str, text: str) -> None:
-    """Add a text to a cell, unless the cell has it already or the clerk has corrected it."""
     if text not in row.written(field) and field not in row.corrected:
         row.put(field, ", ".join(filter(None, ("\n".join(row.lines(field)), text))))
 
 
 def _split_group(row: Row) -> None:
-    """Read a group's cell that also names a post, or a second group."""
     for field in () if row.why else ("delegation_no", "delegation", "discussion_group"):
         cell = row.written(field)
         if _GROUPS.fullmatch(cell):
@@ -190,7 +182,6 @@ def _full_date(row: Row, field: str) -> str | None:
 
 
 def _year(row: Row, field: str) -> int | None:
-    """Return the year in a cell's text or date, or None."""
     if match := re.search(r"\b(19|20)\d\d\b", row.written(field)):
         return int(match[0])
     day = as_date(row.value(field))[0]
@@ -198,7 +189,6 @@ def _year(row: Row, field: str) -> int | None:
 
 
 def number_groups(rows: list[Row]) -> None:
-    """Replace the groups' names with numbers: the one in the name, or else an unused one."""
     for row in rows:
         row.fill("delegation_no", row.value("delegation"))
     for field in ("delegation_no", "discussion_group"):

@@ -1,7 +1,4 @@
-"""Checks that a session's records agree with each other, and reports each conflict at its row.
-
-A draft is the session as read from imported files, with each record beside its row.
-"""
+"""Checks that a session's records agree with each other, and reports each conflict at its row."""
 
 import re
 from collections.abc import Iterable
@@ -26,7 +23,6 @@ if TYPE_CHECKING:
 
 
 def check(draft: SessionDraft) -> None:
-    """Run every check on a draft, which reports its problems at their rows."""
     for rule in _RULES:
         rule(draft)
 
@@ -65,7 +61,6 @@ def _everybody(draft: SessionDraft) -> Entries[PlannedDelegate | PlannedPerson]:
 
 
 def check_unique_numbers(draft: SessionDraft) -> None:
-    """Report resolutions, groups and agenda items that share a number."""
     drafts = ((row, str(resolution.no), "no") for row, resolution in draft.resolutions)
     _report_duplicates(drafts, "office.import.duplicate_number")
     groups = (
@@ -90,7 +85,6 @@ def _report_duplicates(named: Iterable[tuple[Row, str, str]], key: str) -> None:
 
 
 def check_sitting_hours(draft: SessionDraft) -> None:
-    """Report sittings that end before they begin, lie outside the session's days or overlap."""
     for row, sitting in draft.sittings:
         if sitting.start and sitting.end and sitting.end <= sitting.start:
             row.report("office.import.ends_before_start", "end")
@@ -105,7 +99,6 @@ def check_sitting_hours(draft: SessionDraft) -> None:
 
 
 def _check_within_session(row: Row, sitting: PlannedSitting, draft: SessionDraft) -> None:
-    """Report a sitting outside the session's days, and say if day and month look swapped."""
     start, end, day = draft.session.start, draft.session.end, sitting.date
     if not (start and end and day) or end < start or start <= day <= end:
         return
@@ -115,12 +108,10 @@ def _check_within_session(row: Row, sitting: PlannedSitting, draft: SessionDraft
 
 
 def _at(hour: time | None) -> datetime:
-    """Return an hour on an arbitrary day, so that minutes can be added to it."""
     return datetime.combine(date(2000, 1, 1), hour or time())
 
 
 def check_items_fit_sittings(draft: SessionDraft) -> None:
-    """Report empty or overfull sittings, and items that overlap or lie outside their sitting."""
     items: dict[str, Entries[PlannedItem]] = {}
     for row, item in draft.agenda:
         items.setdefault(item.sitting, []).append((row, item))
@@ -136,7 +127,6 @@ def check_items_fit_sittings(draft: SessionDraft) -> None:
 
 
 def _check_within_sitting(row: Row, item: PlannedItem, sitting: PlannedSitting) -> None:
-    """Report an item that begins before its sitting or ends after it."""
     if not (item.start and sitting.start and sitting.end):
         return
     until = _at(item.start) + timedelta(minutes=item.minutes)
@@ -146,7 +136,6 @@ def _check_within_sitting(row: Row, item: PlannedItem, sitting: PlannedSitting) 
 
 
 def _check_not_overfull(row: Row, sitting: PlannedSitting, items: list[PlannedItem]) -> None:
-    """Report a sitting whose items take longer than it lasts."""
     if not (items and sitting.start and sitting.end):
         return
     alone = sum(item.minutes for item in items if not item.parallel)
@@ -157,7 +146,6 @@ def _check_not_overfull(row: Row, sitting: PlannedSitting, items: list[PlannedIt
 
 
 def _check_no_overlap(items: Entries[PlannedItem]) -> None:
-    """Report an item that begins before the previous one ends, unless they run side by side."""
     timed = [(row, item) for row, item in items if item.start]
     for (_, before), (row, after) in pairwise(timed):
         until = _at(before.start) + timedelta(minutes=before.minutes)
@@ -167,7 +155,6 @@ def _check_no_overlap(items: Entries[PlannedItem]) -> None:
 
 
 def check_resolutions_voted(draft: SessionDraft) -> None:
-    """Report resolutions that are unknown, voted on twice, or never voted on."""
     known = {entry.no for _, entry in draft.resolutions}
     voted: dict[int, Row] = {}
     for row, item in draft.agenda:
@@ -185,7 +172,6 @@ def check_resolutions_voted(draft: SessionDraft) -> None:
 
 
 def check_names(draft: SessionDraft) -> None:
-    """Report names that have one word, digits or an honorific, and delegates listed twice."""
     for row, person in _everybody(draft):
         if " " not in person.name and person.name:
             row.report("office.import.name_short", "name", value=person.name)
@@ -201,7 +187,6 @@ def check_names(draft: SessionDraft) -> None:
 
 
 def check_seats_and_groups(draft: SessionDraft) -> None:
-    """Report delegates without a seat where others have one, or in an unknown discussion group."""
     seated = any(delegate.seat for _, delegate in draft.delegates)
     known = {group.no for _, group in draft.discussion_groups}
     for row, delegate in draft.delegates:
@@ -213,7 +198,6 @@ def check_seats_and_groups(draft: SessionDraft) -> None:
 
 
 def check_delegate_groups(draft: SessionDraft) -> None:
-    """Report a delegate group that is assigned to two discussion groups."""
     first: dict[int, int] = {}
     for row, group in draft.discussion_groups:
         for delegation in group.delegations:
@@ -232,7 +216,6 @@ def check_single_chair(draft: SessionDraft) -> None:
 
 
 def check_substitutes(draft: SessionDraft) -> None:
-    """Report people who attend on behalf of an unknown delegate, or of nobody."""
     delegates = {delegate.id.casefold() for _, delegate in draft.delegates}
     for row, person in draft.people:
         if person.represents and person.represents.casefold() not in delegates:
@@ -258,7 +241,6 @@ _DIFFER = {
 
 
 def _check_total(row: Row, field: str, stated: int | None, count: int) -> None:
-    """Report a stated total that differs from the count."""
     if stated is not None and stated != count:
         row.report(_DIFFER[field], field, stated=stated, count=count)
 

@@ -30,8 +30,6 @@ _ROOM_WIDTH = 84.0
 
 
 class Section(Struct, frozen=True, kw_only=True):
-    """A part of the plan: the stage, the floor, or a remote room drawn as a box of its own."""
-
     id: str
     name: str = ""
     kind: str = FLOOR  # presidium, secretaries, floor, remote
@@ -42,8 +40,6 @@ class Section(Struct, frozen=True, kw_only=True):
 
 
 class HallPlan(Struct, frozen=True, kw_only=True):
-    """A plan as it is drawn and kept in a file."""
-
     width: float
     height: float
     sections: tuple[Section, ...]
@@ -64,7 +60,6 @@ def assign_seats(delegates: Sequence[PlannedDelegate]) -> tuple[PlannedDelegate,
 
 
 def _free(delegate: PlannedDelegate, taken: set[str], counts: dict[str, int]) -> str:
-    """Return the next free label where somebody of this role belongs."""
     kind = _kind(delegate)
     while True:
         counts[kind] = counts.get(kind, 0) + 1
@@ -75,7 +70,6 @@ def _free(delegate: PlannedDelegate, taken: set[str], counts: dict[str, int]) ->
 
 
 def _kind(delegate: PlannedDelegate) -> str:
-    """Return where a delegate sits: a remote room, the presidium, the secretaries or the floor."""
     if delegate.room:
         return delegate.room
     if delegate.role in {DelegateRole.CHAIR, DelegateRole.VICE_CHAIR}:
@@ -84,7 +78,6 @@ def _kind(delegate: PlannedDelegate) -> str:
 
 
 def _label(kind: str, number: int) -> str:
-    """Return the label of the nth seat in a section, such as `CT1` or `B03`."""
     if kind in {PRESIDIUM, SECRETARIES}:
         return f"{'CT' if kind == PRESIDIUM else 'TK'}{number}"
     if kind != FLOOR:
@@ -101,7 +94,6 @@ def _capacity(row: int) -> int:
 
 
 def _row_name(row: int) -> str:
-    """Return a row's letters: A to Z, then AA and so on."""
     name = ""
     while row >= 0:
         row, letter = divmod(row, 26)
@@ -136,7 +128,6 @@ def generate_plan(
 
 
 def _widened(plan: HallPlan) -> HallPlan:
-    """Return a plan with margins for a stage or remote rooms that reach over its edges."""
     over = max((abs(seat.x - MIDDLE) - MIDDLE for seat in plan.seats), default=0)
     margin = over + _STEP if over > 0 else 0
     return replace(
@@ -154,13 +145,11 @@ def _part(label: str) -> str:
 
 
 def _number(label: str) -> tuple[int, str]:
-    """Return the key that sorts labels by their last number."""
     match = re.search(r"(\d{1,6})\D*$", label, re.ASCII)
     return (int(match[1]) if match else 0), label
 
 
 def _rows(floor: dict[str, list[str]]) -> list[list[str]]:
-    """Return the seats row by row, the nearest to the stage first."""
     lettered = sorted((part for part in floor if part), key=lambda part: (len(part), part))
     rows = [sorted(floor[part], key=_number) for part in lettered]
     plain, row = sorted(floor.get("", []), key=_number), 0
@@ -183,14 +172,12 @@ def _stage(stage: dict[str, list[str]]) -> Iterable[Seat]:
 def _straight(
     labels: Sequence[str], section: str, middle: float, y: float, step: float
 ) -> Iterable[Seat]:
-    """Yield seats in a straight line, centred on `middle`."""
     for place, label in enumerate(labels):
         x = middle + (place - (len(labels) - 1) / 2) * step
         yield Seat(id=label, label=label, x=round(x, 1), y=round(y, 1), section=section)
 
 
 def _floor(rows: Sequence[Sequence[str]]) -> Iterable[Seat]:
-    """Yield the floor's seats, each row on an arc around the stage."""
     for number, labels in enumerate(rows):
         radius = _FIRST_RADIUS + _ROW_STEP * number
         for label, along in zip(labels, _along(len(labels)), strict=True):
@@ -211,7 +198,6 @@ def _along(count: int) -> list[float]:
 
 
 def _widest(count: int) -> float:
-    """Return the step at which a row just fits between the remote rooms."""
     reach = _FIRST_RADIUS * asin((MIDDLE - _ROOM_WIDTH - 30) / _FIRST_RADIUS)
     return 2 * (reach - _AISLE) / max(count - 1, 1)
 
@@ -219,7 +205,6 @@ def _widest(count: int) -> float:
 def _remote(
     remote: dict[str, list[str]], rooms: Sequence[RemoteRoom], deepest: float
 ) -> tuple[list[Section], list[Seat]]:
-    """Return a box for each remote room, left and right of the hall and then below it."""
     names = {room.id: room.name for room in rooms}
     boxes: list[Section] = []
     seats: list[Seat] = []
@@ -243,7 +228,6 @@ def _remote(
 
 
 def _boxed(labels: Sequence[str], box: Section) -> Iterable[Seat]:
-    """Yield a remote room's seats inside its box, three to a line."""
     for place, label in enumerate(labels):
         x, y = box.x + 16 + 26 * (place % 3), box.y + 20 + 26 * (place // 3)
         yield Seat(id=label, label=label, x=round(x, 1), y=round(y, 1), section=box.id)

@@ -1,7 +1,6 @@
 """Asks the clerk about each line of a programme that is left out but may be an item.
 
-A block is one table of an imported file, and its caption is the lines above it. `row.why` is the
-reason why a row is left out. Until the clerk answers, such a line stays out.
+Until the clerk answers, such a line stays out.
 """
 
 import re
@@ -28,7 +27,6 @@ _FOOTERS = ("signature", "remark", "letterhead", "total")
 
 
 def is_wanted(row: Row) -> bool:
-    """Ask whether a row that seems to be no item is one after all, and return the answer."""
     if row.wanted or any(id in row.findings.questions for id in (row.id, f"{row.id}.heading")):
         return False  # the clerk has said so, or is being asked already
     return row.put_question("stray", "title", choices(SKIP, KEEP)) == KEEP
@@ -69,7 +67,6 @@ def may_be_item(row: Row, reason: str, headed: Iterable[Row]) -> bool:
 
 
 def _is_sentence(row: Row, marker: str, text: str) -> bool:
-    """Return whether a line has none of the signs of a heading or of a note."""
     is_marked = marker or (row.key and row.has("order")) or text.isupper() or text.endswith(":")
     is_note = TITLE.match(text) or search_words(f"^(phần|phiên)|{WORDINGS.aside}", text)
     return any(map(str.isalpha, text)) and not (is_marked or is_note)

@@ -49,7 +49,6 @@ _QUIET = Font(italic=True, color="6B6357")
 
 
 def columns_of(table: str) -> list[str]:
-    """Return the fields of a table in the order of its columns."""
     return [
         field
         for field in SCHEMA.tables[table].columns
@@ -58,7 +57,6 @@ def columns_of(table: str) -> list[str]:
 
 
 def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> bytes:
-    """Return a workbook to fill in, or one that holds a session as it is planned."""
     book = Workbook()
     book.remove(book.worksheets[0])
     _guide(book, language)
@@ -75,7 +73,6 @@ def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> byte
 
 
 def _blank_plan() -> SessionPlan:
-    """Return a plan with only what the council's profile says."""
     profile = current_profile()
     if not profile.level:
         return SessionPlan()
@@ -89,7 +86,6 @@ def _blank_plan() -> SessionPlan:
 
 
 def _example(table: str) -> dict[str, object]:
-    """Return a table's example row, worded for the council's level."""
     return {
         field: for_level(value) if isinstance(value, str) else value
         for field, value in EXAMPLES[table].items()
@@ -97,7 +93,6 @@ def _example(table: str) -> dict[str, object]:
 
 
 def _guide(book: Workbook, language: str) -> None:
-    """Add the sheet of instructions."""
     sheet = book.create_sheet(SCHEMA.tables["guide"].names[0])
     sheet.column_dimensions["A"].width = 110
     _put(sheet, 1, 1, text(language, "office.template.guide")).font = Font(bold=True, size=14)
@@ -107,7 +102,6 @@ def _guide(book: Workbook, language: str) -> None:
 
 
 def _write_titles(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
-    """Write the council's name and the table's title in a sheet's first two rows."""
     council = (plan or _blank_plan()).session.council.upper()
     _put(sheet, 1, 1, council)
     _put(sheet, 2, 1, text(language, f"office.template.title_{table}"))
@@ -139,7 +133,6 @@ def _write_headings(sheet: Worksheet, names: list[str]) -> None:
 
 
 def _write_labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
-    """Write the session itself: labels on the left, their values beside them."""
     heading = SCHEMA.tables["session"].columns["heading"][0]
     _write_headings(sheet, [heading, text(language, "office.template.value")])
     fields = [field for field in columns_of("session") if field != "note"]
@@ -153,7 +146,6 @@ def _write_labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
 
 
 def _write_table(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
-    """Write a table's headings, and its rows from the plan or else one example."""
     fields = columns_of(table)
     _write_headings(sheet, [SCHEMA.tables[table].columns[field][0] for field in fields])
     rows = [_example(table)] if plan is None else rows_of(plan, table)

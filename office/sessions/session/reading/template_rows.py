@@ -75,7 +75,6 @@ EXAMPLES: dict[str, SheetRow] = {
 
 
 def rows_of(plan: SessionPlan, table: str) -> list[SheetRow]:
-    """Return the records of one table in the office's own words."""
     rows = [asdict(record) for record in getattr(plan, table)]
     labels = {item.order: item.label for item in plan.agenda}
     days = {sitting.id: sitting.date for sitting in plan.sittings}
@@ -94,7 +93,6 @@ def rows_of(plan: SessionPlan, table: str) -> list[SheetRow]:
 
 
 def _in_words(row: SheetRow, table: str) -> None:
-    """Replace a row's codes and tuples with the words that an office would write."""
     if table == "agenda":
         row["kind"] = WORDINGS.kinds[str(row["kind"])][0]
     if table == "people":

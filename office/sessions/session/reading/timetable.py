@@ -1,8 +1,6 @@
 """Gives every item of a programme its day and sitting, wherever the file says them.
 
-A block is one table of an imported file. `row.why` is the reason why a row is not an item, such as
-"day" for one that announces a day. A part, or half-day, is one of `PARTS`: morning, afternoon or
-evening. `put_question` asks the clerk on the preview; the first choice holds until they answer.
+A part, or half-day, is one of `PARTS`: morning, afternoon or evening.
 """
 
 import dataclasses
@@ -42,7 +40,6 @@ class Timetable:
     dated: bool = False  # a day was named since that item
 
     def read(self, block: Block) -> None:
-        """Give each item of a block its day, sitting and start."""
         if not block.rows:
             return
         name = re.sub(r"^(?:CT\W*)?(?=\d\d?[._-]\d)", "ngày ", block.sheet.name)
@@ -61,7 +58,6 @@ class Timetable:
                 self._read_skipped_row(row)
 
     def _announce(self, line: str, row: Row) -> None:
-        """Take the day, half-day and hours from a line that announces them."""
         when = extract_times(line)
         if not when.day and (day := _implied(line, self.first, self.day)):
             self._set_day(day)
@@ -119,7 +115,6 @@ class Timetable:
         return day
 
     def _read_cells(self, row: Row) -> None:
-        """Take the day, half-day and sitting's name from a row's own cells."""
         stated = as_date(row.value("date"))[0]
         if stated:
             self._set_day(stated)
@@ -133,7 +128,6 @@ class Timetable:
             self.name = name
 
     def _place(self, row: Row) -> None:
-        """Fill in an item's start, date and sitting."""
         self._read_cells(row)
         start = read_hours(row, self.start, self.part)
         self.start = None
@@ -166,7 +160,6 @@ class Timetable:
         row.fill("closes", self.closes.get(self.above))
 
     def _follow(self, start: time) -> None:
-        """Move on to the half-day in which `start` lies, if that is not the current one."""
         part = part_at(start)
         if part != self.part:
             self.name = "" if extract_times(self.name).part else self.name
@@ -215,7 +208,6 @@ def _implied(text: str, first: date | None, now: date | None) -> date | None:
 
 
 def part_at(hour: time) -> str:
-    """Return the part of the day in which an hour lies."""
     return PARTS[sum(hour >= begin for begin in _BEGIN) - 1]
 
 

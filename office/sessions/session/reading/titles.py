@@ -81,7 +81,6 @@ def _rejoined(lines: list[str]) -> list[str]:
 
 
 def _parse_line(line: str) -> TitleFacts:
-    """Return the council, number, name, term and venue that one line states."""
     facts = _council(line)
     if (match := _NUMBER.search(line)) and (number := parse_numeral(match[1])):
         facts["number"] = number
@@ -97,12 +96,10 @@ def _parse_line(line: str) -> TitleFacts:
 
 
 def _level(written: str) -> str:
-    """Return a council's level in lower case, with `TP` spelt out."""
     return "thành phố" if written.lower().startswith("tp") else written.lower()
 
 
 def _council(line: str) -> TitleFacts:
-    """Return the level, place and name of the council that a line names, if any."""
     match = _COUNCIL.search(line)
     place = _AFTER_PLACE.sub("", match[2]).strip(" -–.)") if match else ""
     place = " ".join(takewhile(lambda word: not word[0].islower(), place.split())).strip(" -–")

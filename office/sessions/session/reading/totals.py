@@ -1,8 +1,4 @@
-"""Compares the sums that a list states with the rows that were read.
-
-A block is one table of an imported file. `row.why` is the reason why a row is left out: "total" for
-one that states a sum, and empty for an ordinary record.
-"""
+"""Compares the sums that a list states with the rows that were read."""
 
 import re
 from collections import Counter
@@ -14,7 +10,6 @@ from office.kit.tabular.words import search_words
 
 
 def check_totals(blocks: list[Block]) -> None:
-    """Check each stated total against the rows of its section, its sheet, or all sheets."""
     overall = Counter(row.table for block in blocks for row in block.rows if not row.why)
     for block in (entry for entry in blocks if entry.table in ("delegates", "agenda")):
         here = Counter(row.table for row in block.rows if not row.why)
@@ -39,12 +34,10 @@ def is_counted(row: Row, block: Block) -> bool:
 
 
 def _stated(row: Row) -> list[int]:
-    """Return the numbers that a row contains."""
     return [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", " ".join(row.texts))]
 
 
 def _compare(row: Row, count: int, others: set[int]) -> None:
-    """Report or ask about a stated total that matches neither `count` nor any of `others`."""
     text = " ".join(row.texts)
     stated = _stated(row)
     if not stated or {count, *others} & {*stated, sum(stated)}:

@@ -1,7 +1,6 @@
 """Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files.
 
-A rehearsal is a simulated sitting that tests the hall's machine, network and tablets. The hub is
-the server process.
+A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
 """
 
 import os
@@ -25,15 +24,11 @@ _LINK = re.compile(r"https?://\S+/in/\S+")
 
 
 class Outcome(Struct, frozen=True):
-    """What a rehearsal has found."""
-
     verdict: str
     reasons: tuple[str, ...]
 
 
 class RehearsalStatus(Struct, frozen=True):
-    """The latest rehearsal's state: the tablets' link, its last log line and that line's time."""
-
     running: bool = False
     link: str = ""
     said: str = ""
@@ -54,7 +49,6 @@ class Rehearsals:
         self._file_access = Lock()  # reading the status also locks the file for a moment
 
     def start(self, settings: Settings, language: str, port: int, tablets: int) -> None:
-        """Start a rehearsal, unless one is running."""
         folder = folder_of(settings)
         folder.mkdir(mode=0o700, exist_ok=True)
         with self._file_access, (folder / LOG_FILE).open("ab") as log_file:
@@ -76,7 +70,6 @@ class Rehearsals:
         self._process.terminate()
 
     def standing(self, settings: Settings) -> RehearsalStatus:
-        """Return the status of the latest rehearsal."""
         file = folder_of(settings) / LOG_FILE
         if not file.exists():
             return RehearsalStatus()

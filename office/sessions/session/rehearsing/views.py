@@ -1,7 +1,4 @@
-"""The page that starts a rehearsal, shows the QR code for tablets, and keeps the verdict.
-
-A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
-"""
+"""The page that starts a rehearsal, shows the QR code for tablets, and keeps the verdict."""
 
 from starlette.responses import JSONResponse, Response
 
@@ -23,13 +20,10 @@ PORT, PORTS = 8100, (1024, 65_535)
 
 
 class RehearsalPages:
-    """The pages share the process that they started."""
-
     def __init__(self) -> None:
         self._rehearsals = Rehearsals()
 
     def front(self, request: PageRequest, refusal: UserError | None = None) -> Response:
-        """Show the running rehearsal, or the last verdict and the form that starts another."""
         _refuse_on_province_server(request)
         rehearsal_status = self._rehearsals.standing(request.site.auth.settings)
         return render(
@@ -61,18 +55,15 @@ class RehearsalPages:
         return request.redirect(PATH)
 
     def stop(self, request: PageRequest) -> Response:
-        """Stop the running rehearsal."""
         self._rehearsals.stop()
         return request.redirect(PATH)
 
     def progress(self, request: PageRequest) -> Response:
-        """Answer with the last log line, and whether the page must be reloaded."""
         now = self._rehearsals.standing(request.site.auth.settings)
         over = not now.running or bool(now.link) != ("linked" in request.query)
         return JSONResponse({"over": over, "said": now.said})
 
     def report(self, request: PageRequest) -> Response:
-        """Download the last rehearsal's report."""
         file = folder_of(request.site.auth.settings) / REPORT
         if not file.is_file():
             raise NotFound

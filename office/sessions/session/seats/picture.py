@@ -14,8 +14,6 @@ MARGIN = 24.0
 
 
 class DrawnSeat(Struct, frozen=True):
-    """A seat in the picture, with the person on it."""
-
     seat: Seat
     x: float
     y: float
@@ -23,7 +21,6 @@ class DrawnSeat(Struct, frozen=True):
 
     @property
     def called(self) -> str:
-        """Return what is written under the label: the given name."""
         return given(self.person.name) if self.person else ""
 
 
@@ -64,7 +61,6 @@ def picture_of(plan: SeatPlan, people: Iterable[Person]) -> Picture:
 
 
 def nearest(seats: Sequence[Seat]) -> float:
-    """Return how far apart the two nearest seats are."""
     least = PITCH
     found = False
     ordered = sorted(seats, key=lambda seat: seat.x)

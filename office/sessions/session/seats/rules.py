@@ -40,12 +40,10 @@ def seating(meeting: Meeting, seat: str, person: str) -> list[ChangePerson]:
 
 
 def _seat(person: Person, seat: str | None) -> ChangePerson:
-    """Return the command that gives a person a seat, or takes it away."""
     return ChangePerson(was=person, person=replace(person, seat=seat))
 
 
 def generated(meeting: Meeting) -> tuple[SeatPlan, list[ChangePerson]]:
-    """Return a plan with a seat for every delegate, and commands that seat those without one."""
     delegates = assign_seats(
         [_planned(person, meeting) for person in meeting.people.values() if person.mandate]
     )
@@ -63,7 +61,6 @@ def generated(meeting: Meeting) -> tuple[SeatPlan, list[ChangePerson]]:
 
 
 def _planned(person: Person, meeting: Meeting) -> PlannedDelegate:
-    """Return a person as the record that the generator of seat plans takes."""
     room = meeting.rooms.get(person.room)
     return PlannedDelegate(
         id=person.id,
@@ -84,7 +81,6 @@ def _role(person: Person, meeting: Meeting) -> DelegateRole:
 
 
 def read_plan(data: bytes) -> SeatPlan:
-    """Parse a file in the format of `hall_plan.json`, and refuse an invalid one."""
     try:
         plan = msgspec.convert(parse_json(data), SeatPlan)
     except (ValueError, msgspec.ValidationError, RecursionError) as wrong:
@@ -96,5 +92,4 @@ def read_plan(data: bytes) -> SeatPlan:
 
 
 def plan_file(plan: SeatPlan | HallPlan) -> bytes:
-    """Return a plan as it is kept in a file."""
     return msgspec.json.format(msgspec.json.encode(plan), indent=2)

@@ -22,13 +22,10 @@ from office.sessions.session.seats.picture import picture_of
 
 
 class SeatPages:
-    """The pages that upload a seat plan, which share the uploaded files."""
-
     def __init__(self) -> None:
         self.uploads = ParsedUploads("seats", SeatPlan)
 
     def hand_in(self, request: PageRequest) -> Response:
-        """Read a plan; it is shown before it is stored."""
         context = get_session(request)
         try:
             if request.upload is None or not request.upload.name:
@@ -40,11 +37,9 @@ class SeatPages:
         return request.redirect(f"{context.path}/seats/plan/{upload}")
 
     def preview(self, request: PageRequest) -> Response:
-        """Show the uploaded plan with everybody on it, and the people whose seats it lacks."""
         return self._preview(request, get_session(request))
 
     def store(self, request: PageRequest) -> Response:
-        """Replace the session's seat plan with the uploaded one."""
         context, parsed_upload = get_session(request), self.uploads.find(request)
         try:
             run_commands(request, context, ChangeSeats(seats=parsed_upload.read))
@@ -56,7 +51,6 @@ class SeatPages:
     def _preview(
         self, request: PageRequest, context: SessionContext, error: UserError | None = None
     ) -> Response:
-        """Render the uploaded seat plan with the session's people on it."""
         parsed_upload = self.uploads.find(request)
         return render(
             request,
@@ -72,12 +66,10 @@ class SeatPages:
 
 
 def seats(request: PageRequest) -> Response:
-    """Show the plan, and the form of the seat that was chosen."""
     return _seats(request, get_session(request))
 
 
 def printed(request: PageRequest) -> Response:
-    """Show the plan for the hall's door, and everybody's seat by name."""
     context = get_session(request)
     people = [person for person in context.meeting.people.values() if person.seat or person.mandate]
     return render(
@@ -106,7 +98,6 @@ def sit(request: PageRequest) -> Response:
 
 
 def generate(request: PageRequest) -> Response:
-    """Make a plan that has a seat for every delegate."""
     context = get_session(request)
     try:
         plan, changes = rules.generated(context.meeting)

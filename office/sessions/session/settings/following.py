@@ -1,8 +1,4 @@
-"""Writes a body's changed rules into the journals of its unopened meetings.
-
-A body is the council, or a committee or the like. Each meeting has its own copy of the body's rules
-in its journal, the log of its events.
-"""
+"""Writes a body's changed rules into the journals of its unopened meetings."""
 
 import secrets
 from collections.abc import Callable
@@ -50,7 +46,6 @@ def apply_rules(site: Site, number: int, wanted: RuleSet) -> None:
 
 
 def waiting_meetings(site: Site) -> list[int]:
-    """Return the meetings that have yet to get a change of their body's rules."""
     query = select(rule_updates.c.session).order_by(rule_updates.c.id)
     with site.office.connect() as connection:
         return list(dict.fromkeys(connection.scalars(query)))

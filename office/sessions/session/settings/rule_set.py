@@ -1,8 +1,7 @@
 """All that a body decides about its meetings, and how a meeting's copy differs from it.
 
-A body is the council, or a committee or the like. A citation is the legal basis shown for a setting
-or a refusal, which is its subject. Rules and citations have versions, by the day on which they take
-effect.
+A citation is the legal basis shown for a setting or a refusal, which is its subject. Rules and
+citations have versions, by the day on which they take effect.
 """
 
 import json
@@ -21,8 +20,6 @@ from hub.meeting.state.vote_state import Rule
 
 
 class Differences(Struct, frozen=True):
-    """The settings, voting rules and citations in which two rule sets differ."""
-
     settings: list[str]
     rules: list[Rule]
     citations: list[str]  # their subjects
@@ -32,7 +29,6 @@ class Differences(Struct, frozen=True):
 
 
 def flatten_rules(content: Mapping[str, Any]) -> dict[str, str]:
-    """Return each setting, voting rule and citation of a `RuleSet` in JSON as one named text."""
     flat = {
         name: value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
         for name, value in content.get("settings", {}).items()
@@ -48,8 +44,6 @@ def flatten_rules(content: Mapping[str, Any]) -> dict[str, str]:
 
 
 class RuleSet(Struct, frozen=True):
-    """A body's or a meeting's settings, voting rules and legal citations."""
-
     settings: Settings = Settings()
     rules: tuple[Rule, ...] = ()
     citations: Versions = {}
@@ -70,7 +64,6 @@ class RuleSet(Struct, frozen=True):
         )
 
     def changes_to(self, new: Self) -> Iterator[tuple[str, str, str]]:
-        """Yield the name, old text and new text of all that differs."""
         before, after = (flatten_rules(to_builtins(rules)) for rules in (self, new))
         for name in _differing(before, after):
             yield name, before.get(name, ""), after.get(name, "")
@@ -86,7 +79,6 @@ class RuleSet(Struct, frozen=True):
         return type(self)(Settings(**settings), tuple(rules.values()), citations)
 
     def commands_to(self, wanted: Self) -> Iterator[ChangeSettings | ChangeRules]:
-        """Yield the commands that give a meeting with these rules the wanted ones."""
         differences = self.differences(wanted)
         if differences.settings:
             changes = {key: getattr(wanted.settings, key) for key in differences.settings}
@@ -100,16 +92,13 @@ class RuleSet(Struct, frozen=True):
                 yield ChangeSettings(changes={}, citations={subject: citation})
 
     def _rule_versions(self) -> dict[tuple[str, str], Rule]:
-        """Return the voting rules by their id and the day on which they take effect."""
         return {(rule.id, rule.effective_from): rule for rule in self.rules}
 
     def _citation_texts(self, subject: str) -> dict[str, str]:
-        """Return a subject's citations by the day on which they take effect."""
         return {entry.effective_from: entry.text for entry in self.citations.get(subject, ())}
 
 
 def _differing[K, V](first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:
-    """Return the keys whose values differ, including those that only one mapping has."""
     return [key for key in {**first, **second} if first.get(key) != second.get(key)]
 
 

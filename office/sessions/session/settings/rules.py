@@ -170,7 +170,6 @@ def _is_whole_number(given: str) -> bool:
 
 
 def _value(setting: Setting, given: str) -> Value:
-    """Convert a text to the setting's type, or raise ValueError."""
     if setting.kind == "switch":
         return given == "on"
     if setting.kind in ("choice", "days"):
@@ -181,7 +180,6 @@ def _value(setting: Setting, given: str) -> Value:
 
 
 def _refusal(setting: Setting, language: str) -> UserError:
-    """Return the error that says which values a setting allows."""
     if setting.kind == "seconds":
         least, most = (format_duration(language, bound) for bound in (setting.least, setting.most))
         return UserError("office.length_wrong", least=least, most=most)

@@ -1,8 +1,6 @@
 """What the rules page edits: the council's rules, or one meeting's exceptions to its body's.
 
-A scope is one of these two; the page treats both alike. A body is the council, or a committee or
-the like, and an exception is a value in which a meeting differs from its body's rules. `held` is
-the meeting with the user's roles in it, or None for the council.
+`held` is the meeting with the user's roles in it, or None for the council.
 """
 
 import logging
@@ -73,7 +71,6 @@ class CouncilScope:
                 follow_rules(site, number)
 
     def sessions(self) -> dict[int, Meeting]:
-        """Return the next sessions whose rules the user may read."""
         return {
             number: self.request.site.sessions.meeting(number, OPEN_SECONDS)
             for number in self._coming()
@@ -81,7 +78,6 @@ class CouncilScope:
         }
 
     def _coming(self) -> list[int]:
-        """Return the council's next few sessions that have not closed."""
         schedule = self.request.site.sessions.schedule()
         return [
             number
@@ -92,8 +88,6 @@ class CouncilScope:
 
 
 class MeetingScope:
-    """Edits one meeting's exceptions to its body's rules."""
-
     rule_prefix = "own"
 
     def __init__(self, request: PageRequest) -> None:
@@ -105,7 +99,6 @@ class MeetingScope:
         self.page = f"{self.path}/settings"
 
     def run(self, command: ChangeSettings | ChangeRules) -> None:
-        """Apply a command to this meeting only."""
         if isinstance(command, ChangeRules):
             require_unchanged(self.request, self.meeting.rules)
         if self.meeting.host is None:
@@ -126,7 +119,6 @@ class MeetingScope:
         return replace(RuleSet.of(self.meeting), settings=settings)
 
     def reset(self) -> None:
-        """Remove all exceptions."""
         if has_begun(self.meeting):
             raise UserError("session_begun")
         if (usual := self.usual_rules()) is None:

@@ -1,8 +1,4 @@
-"""Reads and saves the rule sets of the council and its bodies.
-
-A rule set is the settings, voting rules and legal citations for a body's meetings. A meeting's
-`Host` names the bodies that hold it, and is None for a session of the council.
-"""
+"""Reads and saves the rule sets of the council and its bodies."""
 
 import logging
 
@@ -44,13 +40,11 @@ def saved_rules(connection: Connection, body: str) -> RuleSet | None:
 
 
 def body_settings(connection: Connection, body: str) -> Settings:
-    """Return the settings of a body other than the council."""
     saved = saved_rules(connection, body)
     return saved.settings if saved else BODY_DEFAULTS
 
 
 def council_rules(site: Site) -> RuleSet:
-    """Return the council's saved rules, or else those that it inherits."""
     with site.office.connect() as connection:
         saved = saved_rules(connection, COUNCIL)
     return saved or _inherited_rules(site)

@@ -1,8 +1,4 @@
-"""The rules page, for the council or for one meeting.
-
-The scope says which of the two is edited. A meeting's exceptions are the values in which it differs
-from the rules of the body that holds it.
-"""
+"""The rules page, for the council or for one meeting."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -55,7 +51,6 @@ def index(request: PageRequest) -> Response:
 
 
 def change(request: PageRequest) -> Response:
-    """Save the settings that the form changed."""
     scope = get_scope(request)
     parsed = rules.parse_settings_form(request.form, request.user.language)
     if parsed.wrong:
@@ -70,7 +65,6 @@ def change(request: PageRequest) -> Response:
 
 
 def reset(request: PageRequest) -> Response:
-    """Remove a meeting's exceptions, so that it has its body's rules again."""
     scope = MeetingScope(request)
     try:
         scope.reset()
@@ -92,7 +86,6 @@ def add_rule(request: PageRequest) -> Response:
 
 
 def drop_rule(request: PageRequest) -> Response:
-    """Remove one version of a voting rule, which the form names as `id/day`."""
     scope = get_scope(request)
     name, _, day = request.form.get("rule", "").rpartition("/")
     wanted = voting_rules.without_rule(scope.meeting.rules, name, day)
@@ -104,7 +97,6 @@ def drop_rule(request: PageRequest) -> Response:
 
 
 def cite(request: PageRequest) -> Response:
-    """Change the legal basis of a setting or of a refusal."""
     scope = get_scope(request)
     form = request.form
     subject = form.get("subject", "")
@@ -118,7 +110,6 @@ def cite(request: PageRequest) -> Response:
 
 
 def _saved(request: PageRequest, scope: Scope, part: str = "") -> Response:
-    """Redirect to the rules page after saving, with `part` unfolded."""
     return request.redirect(f"{scope.page}?saved" + (f"={part}#{part}" if part else ""))
 
 
@@ -174,7 +165,6 @@ def _page(
 
 
 def _council_context(request: PageRequest, scope: CouncilScope) -> dict[str, Any]:
-    """Return the values that only the council's page has: exceptions and the installation."""
     settings = request.site.auth.settings
     installed = asdict(settings) | {"origins": settings.public_origins}
     usual = RuleSet.of(scope.meeting)

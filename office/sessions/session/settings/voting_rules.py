@@ -39,7 +39,6 @@ class RuleLine(Struct, frozen=True):
 
 
 def rule_lines(meeting: Meeting, total: int) -> tuple[RuleLine, ...]:
-    """Return the council's own rules, then the law's, all versions."""
     in_force = (*rules_of(meeting), *consequence_rules_of(meeting))
     laws = (law for law in (*RULES, *CONSEQUENCES) if law not in meeting.rules)
     return tuple(
@@ -86,7 +85,6 @@ def without_rule(rules: tuple[Rule, ...], name: str, day: str) -> tuple[Rule, ..
 
 
 def _parse_positive(form: Mapping[str, str], field: str) -> int:
-    """Return a form's numerator or denominator, and refuse one that is out of range."""
     given = form.get(field, "").strip()
     if not (0 < parse_id(given) <= MOST):
         raise UserError("office.share_wrong", most=MOST)

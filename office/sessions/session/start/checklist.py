@@ -45,7 +45,6 @@ class Checklist(NamedTuple):
 
 
 def load_checklist(request: PageRequest, context: SessionContext) -> Checklist:
-    """Return a session's own steps and those of all slices, in the order of their phases."""
     items = [item_of(request, context, step) for step in steps_of(request, context)]
     items.append(_sitting_item(request, context))
     hooks = implementations_of(CHECKLIST)
@@ -66,7 +65,6 @@ def load_checklist(request: PageRequest, context: SessionContext) -> Checklist:
 
 
 def steps_of(request: PageRequest, context: SessionContext) -> tuple[Step, ...]:
-    """Return what has to be done before a session can sit, and how far each is."""
     auth = request.site.auth
     known = {account.person: account for account in accounts.list_accounts(auth)}
     displays = len(signed_in.display_tokens(auth, request.now))
@@ -84,7 +82,6 @@ def steps_of(request: PageRequest, context: SessionContext) -> tuple[Step, ...]:
 
 
 def item_of(request: PageRequest, context: SessionContext, step: Step) -> ChecklistItem:
-    """Return a step as a line of the checklist, in the user's language."""
     t = partial(text, request.user.language)
     path = step.path
     if path == "/office/import":  # a plan is imported again only until the session opens
@@ -112,7 +109,6 @@ def _phase(step: Step) -> Phase:
 
 
 def _sitting_item(request: PageRequest, context: SessionContext) -> ChecklistItem:
-    """Return the line for holding the session, which is done once it has closed."""
     t = partial(text, request.user.language)
     stage = context.meeting.session.stage
     return ChecklistItem(

@@ -11,8 +11,6 @@ from office.sessions.session.access import SessionContext
 
 
 class Phase(IntEnum):
-    """The parts of a session's checklist, in order."""
-
     PLAN = auto()
     NOTICE = auto()
     PAPERS = auto()

@@ -1,8 +1,4 @@
-"""What has to be done before a session can sit, in order, and which of it is done.
-
-Each step is one line of the session's checklist. The desk is the console from which the chair runs
-the sitting, and the displays are the hall's screens.
-"""
+"""What has to be done before a session can sit, in order, and which of it is done."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date, datetime, time
@@ -40,7 +36,6 @@ class Step(Struct, frozen=True):
 
     @property
     def done(self) -> bool:
-        """Return whether nothing of it is left."""
         return self.whole > 0 and self.count >= self.whole
 
 
@@ -50,7 +45,6 @@ def checklist(
     accounts: Mapping[str, Account],
     displays: int,
 ) -> tuple[Step, ...]:
-    """Return the steps from the agenda to the displays, for a session whose pages are at `path`."""
     attending = [person for person in meeting.people.values() if ATTENDING & set(person.roles)]
     delegates = [person for person in meeting.people.values() if person.mandate]
     carded = sum(has_card_and_pin(accounts, person.id) for person in attending)
@@ -80,7 +74,6 @@ def checklist(
 
 
 def _people(meeting: Meeting, acting: int, path: str) -> Step:
-    """Return the line of the delegates, which counts and names the suspended too."""
     names = [meeting.people[person].name for person in suspended_delegates(meeting)]
     count, how = acting + len(names), "suspended" if names else "how"
     return Step("people", count, max(count, 1), f"{path}/people", how, ", ".join(names))
@@ -106,7 +99,6 @@ def desk_step(
 
 
 def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
-    """Return the step of assigning delegates to groups, if the agenda has a group discussion."""
     discussed = ItemKind.GROUP_DISCUSSION
     if not any(meeting.items[key].kind is discussed for key in meeting.agenda):
         return ()
@@ -119,9 +111,6 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
 
 
 def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
-    """Return a step for correcting planned sittings outside the session's days, if there
-    are any.
-    """
     wrong = [
         sitting
         for sitting in sittings_outside(meeting, meeting.session)
@@ -134,7 +123,6 @@ def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
 
 
 def has_card_and_pin(accounts: Mapping[str, Account], person: str) -> bool:
-    """Say whether somebody has a card and a PIN, so that they can sign in."""
     account = accounts.get(person)
     return account is not None and account.has_card and account.has_pin and not account.closed
 
@@ -155,7 +143,6 @@ def staff_steps(meeting: Meeting, path: str, clerk: str | None) -> tuple[Step, .
     unlisted = clerk is not None and clerk not in clerks
 
     def named(key: str, name: str, page: str) -> Step:
-        """Return a step that is done if `name` is not empty."""
         return Step(key, int(bool(name)), 1, f"{path}/{page}", "how" if name else "missing", name)
 
     return (
@@ -172,7 +159,6 @@ def is_archived(items: Iterable[ChecklistItem]) -> bool:
 
 
 def next_item(meeting: Meeting, items: Collection[ChecklistItem]) -> ChecklistItem | None:
-    """Return the first open line that can still be done at the session's stage."""
     if is_archived(items):
         return None
     first = Phase.PLAN if is_preparing(meeting) else Phase.SITTING
@@ -181,7 +167,6 @@ def next_item(meeting: Meeting, items: Collection[ChecklistItem]) -> ChecklistIt
 
 
 def day_and_hour(iso: str) -> tuple[date | None, time | None]:
-    """Return the day and the hour of a planned time, as far as it has them."""
     if not iso:
         return None, None
     moment = datetime.fromisoformat(iso)

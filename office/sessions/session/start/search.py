@@ -33,7 +33,6 @@ def sessions(request: PageRequest) -> Iterator[Hit]:
 
 
 def meetings(request: PageRequest) -> Iterator[Hit]:
-    """Yield the bodies' meetings in which the visitor has a role."""
     for number, outline in request.site.sessions.schedule().outlines.items():
         if outline.host and request.user.knows_of(number):
             session = outline.session

@@ -1,7 +1,4 @@
-"""The next session's to-dos and panel on the office's first page ("Việc hôm nay").
-
-A step is one line of the checklist for preparing the session.
-"""
+"""The next session's to-dos and panel on the office's first page ("Việc hôm nay")."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -22,7 +19,6 @@ from office.sessions.session.start.rules import Step, day_and_hour, is_preparing
 
 
 def today(request: PageRequest) -> Iterator[Todo | Panel]:
-    """Yield the next session's panel, open steps and sittings, or a to-do to create the first."""
     context, t = get_next_session(request), partial(text, request.user.language)
     if context is None:
         title, detail = t("start.first"), t("office.no_sessions")
@@ -42,13 +38,11 @@ def today(request: PageRequest) -> Iterator[Todo | Panel]:
 
 
 def _is_left(context: SessionContext, step: Step) -> bool:
-    """Return whether a step is still open and the user has a role that can do it."""
     keepers = OFFICE if step.key in ("displays", "desk") else ORGANIZERS
     return not step.done and bool(context.roles & keepers)
 
 
 def _step(request: PageRequest, context: SessionContext, step: Step) -> Todo:
-    """Return a step as a to-do that is due when the next sitting begins."""
     t = partial(text, request.user.language)
     item = item_of(request, context, step)
     waiting = step.how == "waiting"
@@ -65,7 +59,6 @@ def _step(request: PageRequest, context: SessionContext, step: Step) -> Todo:
 
 
 def _sittings(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
-    """Yield an appointment for each planned sitting from today on."""
     t = partial(text, request.user.language)
     for sitting in context.meeting.sittings.values():
         due, hour = day_and_hour(sitting.starts)
@@ -77,7 +70,6 @@ def _sittings(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
 
 
 def _panel(request: PageRequest, context: SessionContext) -> Panel:
-    """Return the panel that shows when a session opens and how far its items are."""
     day, (opens, _) = localtime(request.now).date(), day_and_hour(context.meeting.session.starts)
     values = {
         "held": context,

@@ -20,7 +20,6 @@ LATEST = 12  # sessions that are shown unfolded; the others are folded by year
 
 
 def index(request: PageRequest) -> Response:
-    """Show the sessions, the newest first, and the checklist of the user's next one."""
     current, outlines = next_session(request), request.site.sessions.outlines()
     allowed = accessible_sessions(request, outlines)
     at_hand = get_session_by_number(request, current) if current in allowed and current else None

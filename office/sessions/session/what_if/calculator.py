@@ -12,8 +12,6 @@ USUAL_TOTAL = 85  # for a council without delegates yet
 
 
 class Calculator:
-    """The typed figures, or else the meeting's own, with their outcome or their errors."""
-
     counted = COUNTED
     papers = PAPERS
     bases = tuple(PercentBase)

@@ -1,7 +1,6 @@
 """Works out what typed figures would decide, or which field makes them impossible.
 
-The figures are those of an ordinary vote, a confidence rating or a vote of confidence. A base is
-the number of which shares are taken, such as all delegates or the returned ballots.
+A base is the number of which shares are taken, such as all delegates or the returned ballots.
 """
 
 import re
@@ -101,8 +100,6 @@ def simulate_vote(meeting: Meeting, typed: Mapping[str, str]) -> Trial | Wrong:
 
 
 class _FigureParser:
-    """Parses the fields one by one, and collects their errors in `wrong`."""
-
     def __init__(self, typed: Mapping[str, str]) -> None:
         self._typed = typed
         self.wrong: Wrong = {}
@@ -157,7 +154,6 @@ def _vote_figures(figures: Shares, given: Given) -> VoteFigures:
 
 
 def _vote(rule: Rule, figures: Shares, given: Given) -> Trial:
-    """Return the outcome of an ordinary vote under a rule."""
     counts = {name: figures[name] for name in COUNTED[VOTE]}
     result = vote_outcome(rule, _vote_figures(figures, given))
     mark = (Mark("required", result.required),)
@@ -177,7 +173,6 @@ def _vote(rule: Rule, figures: Shares, given: Given) -> Trial:
 
 
 def _person(meeting: Meeting, kind: str, base: PercentBase, figures: Shares, given: Given) -> Trial:
-    """Return the outcome of a confidence rating or a vote of confidence on one person."""
     counts = {name: figures[name] for name in COUNTED[kind]}
     papers = BallotFigures(
         total=figures["total"],
@@ -196,7 +191,6 @@ def _person(meeting: Meeting, kind: str, base: PercentBase, figures: Shares, giv
 def _person_trial(
     kind: str, base: PercentBase, papers: BallotFigures, counts: Shares, outcome: PersonOutcome
 ) -> Trial:
-    """Return one person's outcome as bars, with the legal limits marked on the lowest rating."""
     other = shares(counts, outcome.base) if base is not PercentBase.TOTAL else None
     total, marks = papers.total, _limit_marks(outcome.limits, papers.decisive)
     return Trial(
@@ -214,7 +208,6 @@ def _person_trial(
 
 
 def _limit_marks(limits: Limits, ballots: int) -> tuple[Mark, ...]:
-    """Return the counts from which a person may resign or faces dismissal."""
     named = {"may_resign": limits.may_resign, "dismissal": limits.dismissal}
     return tuple(Mark(name, needed(rule, ballots)) for name, rule in named.items() if rule)
 
@@ -222,7 +215,6 @@ def _limit_marks(limits: Limits, ballots: int) -> tuple[Mark, ...]:
 def _bars(
     counts: Shares, total: int, other: Shares | None, marks: Mapping[str, tuple[Mark, ...]]
 ) -> tuple[Bar, ...]:
-    """Return a bar for each count, with its share of the total and of any second base."""
     of_total = shares(counts, total)
     return tuple(
         Bar(name, count, of_total[name], other[name] if other else None, marks.get(name, ()))

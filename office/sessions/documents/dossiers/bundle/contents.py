@@ -2,8 +2,8 @@
 
 A name depends only on its own document and item, so no other change renames or reorders it.
 
-An order is the request for a ZIP, and a member is one file in it. `restricted` includes the
-documents that are only for named people, and `unissued` those not yet released to readers.
+`restricted` includes the documents that are only for named people, and `unissued` those not yet
+released to readers.
 """
 
 from collections.abc import Iterator, Mapping
@@ -47,13 +47,10 @@ class Order(Struct, frozen=True, kw_only=True):
 
     @property
     def prefix(self) -> str:
-        """The start of the stored name of every ZIP for this session, language and options."""
         return f"{FOLDER}{self.session}-{self.language}-{self.restricted:d}{self.unissued:d}-"
 
 
 class Member(Struct, frozen=True):
-    """A file in the ZIP, with the number of its item."""
-
     path: str
     digest: str
     size: int
@@ -92,13 +89,11 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
 
 
 def name_of(order: Order, members: list[Member]) -> str:
-    """Return the name under which the store keeps a ZIP with exactly this content."""
     lines = [(member.path, member.digest, line_of(order, member)) for member in members]
     return order.prefix + sha256(msgspec.json.encode([order.name, lines])).hexdigest()
 
 
 def line_of(order: Order, member: Member) -> list[str | int | date | None]:
-    """Return a member's line in the list of contents."""
     version, language = member.version, order.language
     kind = text(language, f"documents.kind_{version.kind}")
     state = text(language, f"documents.state_{version.state}")
@@ -118,7 +113,6 @@ def line_of(order: Order, member: Member) -> list[str | int | date | None]:
 def _members_of_version(
     stored: Mapping[str, _StoredFile], order: Order, version: DossierVersion
 ) -> Iterator[Member]:
-    """Yield a version's PDF and original, each with its path in the ZIP."""
     outside = (LAST, "dossiers.view_stray") if version.item else (0, "dossiers.general")
     number, title = order.agenda.get(version.item) or (outside[0], text(order.language, outside[1]))
     folder = f"{number:03} {_shorten_for_name(title, FOLDER_LETTERS)}"

@@ -1,7 +1,4 @@
-"""The job that writes a session's ZIP, a chunk at a time.
-
-An order is the request for a ZIP, and a member is one file in it.
-"""
+"""The job that writes a session's ZIP, a chunk at a time."""
 
 from collections.abc import Iterator
 from tempfile import TemporaryFile
@@ -33,13 +30,11 @@ HEADINGS = ("item", "kind", "summary", "number", "day", "body", "version_column"
 
 
 def address_of(order: Order, file: str = "") -> str:
-    """Return the address of the page for such a ZIP, or of a `file` below it."""
     asked = {name: "on" for name in ("restricted", "unissued") if getattr(order, name)}
     return f"{paths.list_path(order.session)}/zip{file}?{urlencode(asked)}"
 
 
 def _pack(job: Job[Order]) -> Outcome:
-    """Write and store the ZIP. Retry if the documents changed meanwhile."""
     order = job.args
     drop_bundles(job.settings, order.prefix)  # also what an attempt left that was cut off
     if not (members := _members(job, order)):
@@ -90,7 +85,6 @@ def _write(job: Job, order: Order, members: list[Member], whole: IO[bytes]) -> N
 
 
 def _copy(settings: Settings, member: Member, archive: ZipFile) -> None:
-    """Copy one stored file into the ZIP."""
     entry = _entry(member.path, member.version.added_at)
     entry.file_size = member.size  # tells the writer whether it needs ZIP64
     with archive.open(entry, "w") as inside:
@@ -98,14 +92,12 @@ def _copy(settings: Settings, member: Member, archive: ZipFile) -> None:
 
 
 def _entry(path: str, at: int) -> ZipInfo:
-    """Return the ZIP header of a file with this path and time, readable by everybody."""
     entry = ZipInfo(path, localtime(at).timetuple()[:6])
     entry.external_attr = 0o644 << 16
     return entry
 
 
 def _list_of_contents(order: Order, members: list[Member]) -> bytes:
-    """Return an Excel sheet with one row for each file in the ZIP."""
     from office.kit.export import Export, as_xlsx  # a hub need not load it
 
     headings = [

@@ -16,7 +16,6 @@ EVER = 2.0**40  # a Unix time after all others
 
 
 def stored_bundles(settings: Settings, before: float = EVER) -> list[str]:
-    """Return the keys of the ZIPs that were made before a Unix time."""
     with store_errors():
         return list(open_store(settings).older(FOLDER, before))
 

@@ -23,7 +23,6 @@ from office.sessions.session.access import SessionContext, get_session
 
 
 def index(request: PageRequest) -> Response:
-    """Show the options and size of the ZIP, and whether it is ready or being made."""
     context = get_session(request)
     order = _order(request.db, request, context)
     members = members_of(request.db, order)
@@ -41,7 +40,6 @@ def index(request: PageRequest) -> Response:
 
 
 def make(request: PageRequest) -> Response:
-    """Queue the job that packs the ZIP, unless the same one is under way."""
     context, owner = get_session(request), request.session.person
     with write(request.site.office) as connection:
         order = _order(connection, request, context)

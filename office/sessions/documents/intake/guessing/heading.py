@@ -34,8 +34,6 @@ _NO_MORE = r"thuc hien|xet|bo truong|(?:hoi dong|uy ban) nhan dan\b.*"
 
 
 class Guess[Value](NamedTuple):
-    """A value, where it stands on the page if it does, and whether it needs no second look."""
-
     value: Value
     box: Box | None = None
     sure: bool = False
@@ -71,13 +69,11 @@ def read_heading(lines: Sequence[TextLine], name: str) -> Heading:
 
 
 def number_in(words: str) -> str:
-    """Return the first number of a paper, such as `12/2026/NQ-HĐND`, that a text has."""
     match = _NUMBER.search(words)
     return re.sub(r"\s", "", match[0]).replace("–", "-").rstrip(".") if match else ""
 
 
 def _named_kind(line: TextLine) -> tuple[Kind, TextLine, TextLine] | None:
-    """Return the kind that a line begins with, the words that say so, and the others."""
     for pattern, kind in vocabulary.HEADINGS.items():
         if match := line.starts(pattern):
             words = match[0].count(" ") + 1
@@ -86,7 +82,6 @@ def _named_kind(line: TextLine) -> tuple[Kind, TextLine, TextLine] | None:
 
 
 def _is_anchor(line: TextLine) -> bool:
-    """Return whether a line is the anchor: it names the paper's kind, or is a letter's subject."""
     if line.starts("v/v"):
         return True
     if not (named := _named_kind(line)):
@@ -123,7 +118,6 @@ def _title_lines(head: Sequence[TextLine], anchor: TextLine) -> list[TextLine]:
 
 
 def _ends_title(line: TextLine, text_lines: Sequence[TextLine]) -> bool:
-    """Return whether a line is no longer part of the title whose lines so far are given."""
     if line.starts(_NO_TITLE):
         return True
     if not text_lines:
@@ -136,9 +130,6 @@ def _ends_title(line: TextLine, text_lines: Sequence[TextLine]) -> bool:
 def _title(
     anchor: TextLine | None, lines: list[TextLine], head: Sequence[TextLine], name: str
 ) -> Guess[str]:
-    """Guess the title from the anchor and its lines, else from a line in capitals or
-    the file name.
-    """
     if anchor:
         named = _named_kind(anchor)
         first = (
@@ -156,7 +147,6 @@ def _title(
 
 
 def title_of_file(name: str) -> str:
-    """Return a file's name as a title."""
     return capfirst(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name
 
 
@@ -185,7 +175,6 @@ def _join_title(lines: Sequence[TextLine], *, sure: bool) -> Guess[str]:
 
 
 def _kind(anchor: TextLine | None, title: str, number: str, name: str) -> Guess[Kind]:
-    """Guess the kind from the anchor, or without one from the number or the file name."""
     if anchor is None:
         return Guess(_kind_in_number(number) or _kind_in_name(name))
     if not (named := _named_kind(anchor)):
@@ -206,7 +195,6 @@ def _kind_in_number(number: str) -> Kind | None:
 
 
 def _kind_in_name(name: str) -> Kind:
-    """Return the kind of paper that a file's name mentions first, or OTHER."""
     words = normalize_text(re.sub(r"(\d+)", r" \1 ", PurePath(name).stem.replace("_", " ")))
     results = [
         (re.search(rf"\b(?:{key})\b", words), kind) for key, kind in vocabulary.NAMES.items()
@@ -222,7 +210,6 @@ def _is_draft(head: Sequence[TextLine], number: str, name: str) -> bool:
 
 
 def _number(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[str]:
-    """Guess the document's number from the letterhead, or else from the `cited` title lines."""
     for line in letterhead:
         if line.middle < 0.6 * GRID and line.starts(r"s[o6d0]\s*[:.]|so(?= ?[\d/])"):
             blank = re.match(r"\w\w[\s:.…_]*(?:/|$)", line.folded)
@@ -235,7 +222,6 @@ def _number(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[
 
 
 def _day(letterhead: Sequence[TextLine], cited: Sequence[TextLine]) -> Guess[date | None]:
-    """Guess the document's date from the letterhead, or else from the `cited` title lines."""
     right = [line for line in letterhead if line.middle > GRID / 2]
     wrapped = (TextLine([*text_line.words, *below.words]) for text_line, below in pairwise(right))
     for line in (*letterhead, *wrapped, *cited):

@@ -1,8 +1,4 @@
-"""Finds the items of an agenda that a paper may belong to, by the rare words they share.
-
-A point is an agenda item with its number and title. An offer proposes one of them, and is sure if
-no clerk needs to confirm it.
-"""
+"""Finds the items of an agenda that a paper may belong to, by the rare words they share."""
 
 import re
 from collections import Counter
@@ -37,8 +33,6 @@ _SUITED = {
 
 
 class Point(NamedTuple):
-    """An item of the agenda, with the number that people call it by."""
-
     id: str
     number: int
     title: str
@@ -101,7 +95,6 @@ def terms_of(words: str) -> set[str]:
 
 
 def _by_words(heading: Heading, name: str, agenda: Sequence[Point]) -> list[Offer]:
-    """Propose the items whose titles share words with a paper's title or file name."""
     kind, title = heading.kind.value, heading.title.value
     texts = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", unbracketed(name))]
     if kind is Kind.VERIFICATION:
@@ -134,13 +127,11 @@ def _ranked(
 
 
 def _is_clear(ranked: Sequence[tuple[float, Point]]) -> bool:
-    """Return whether the best score is high enough, and far enough ahead, to be sure."""
     best, second = [*(share for share, _ in ranked), 0.0, 0.0][:2]
     return best >= ENOUGH and best >= LEAD * second
 
 
 def _offer(point: Point, title: str, sure: bool) -> Offer:
-    """Propose an item, for the words that it shares with `title` or else for the file name."""
     count = len(set(normalize_text(title).split()) & set(normalize_text(point.title).split()))
     reason = "intake.why_words" if count else "intake.why_name"
     return Offer(point.id, reason, {"count": count}, sure)

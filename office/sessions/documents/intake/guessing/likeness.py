@@ -17,7 +17,6 @@ class Likeness(StrEnum):
 
 
 def overlap_ratio(first: set[str], other: set[str]) -> float:
-    """Return how much two sets have in common, from 0 to 1."""
     return 2 * len(first & other) / (len(first) + len(other) or 1)
 
 

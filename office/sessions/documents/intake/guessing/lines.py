@@ -24,7 +24,6 @@ class Box(NamedTuple):
 
 
 def box_of(words: Sequence[Word]) -> Box:
-    """Return the smallest box around some words."""
     x, y = min(word.x for word in words), min(word.y for word in words)
     right = max(word.x + word.width for word in words)
     return Box(x, y, right - x, max(word.y + word.height for word in words) - y)
@@ -62,7 +61,6 @@ class TextLine:
 
 
 def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[TextLine]:
-    """Return the lines at the top of a page, from above."""
     words = [Word._make(word) for paragraph in paragraphs for word in paragraph]
     words = [word for word in words if not _RULE.fullmatch(word.text)]
     rows: list[list[Word]] = []
@@ -80,7 +78,6 @@ def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[TextLine]
 
 
 def _follows(last: Word, word: Word) -> bool:
-    """Return whether a word continues the line that ends with `last`."""
     if _vertical_distance(last, word) > max(last.height, word.height) * 0.6:
         return False
     # Room for a number or a day is often left blank and filled in later.
@@ -93,6 +90,5 @@ def _vertical_distance(first: Word, other: Word) -> float:
 
 
 def _columns(line: TextLine) -> tuple[TextLine, ...]:
-    """Split a line into the two columns of a letterhead where these nearly touch."""
     right = re.search(r" (cong hoa xa hoi|doc lap\W+tu do)", line.folded)
     return line.cut(right.start()) if right else (line,)

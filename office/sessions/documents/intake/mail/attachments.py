@@ -26,17 +26,12 @@ class Attachment(NamedTuple):
 
 
 def documents_among(attachments: list[Attachment]) -> list[Attachment]:
-    """Return the attachments that are documents.
-
-    One in an unreadable container carries an error.
-    """
     return [
         _refuse_if_wrapped(attachment) for attachment in attachments if _is_document(attachment)
     ]
 
 
 def _is_document(attachment: Attachment) -> bool:
-    """Return False for a contact card, a signature, the message's own text or a logo."""
     name, content, inline, media_type = attachment
     if _NO_DOCUMENT.search(name) or _BODY_TEXT.match(name) or _TECHNICAL.search(media_type):
         return False

@@ -70,7 +70,6 @@ def _trimmed(content: bytes) -> bytes:
 
 
 def _parse(content: bytes) -> Message:
-    """Parse a message, refusing one with too many lines or parts."""
     part_numbers = count()
 
     def new_part(**options: Any) -> Message:
@@ -103,7 +102,6 @@ def _is_encoded_message(part: Message) -> bool:
 
 
 def _payload(part: Any) -> bytes:
-    """Return a part's decoded content."""
     if _is_encoded_message(part):
         return b64decode(part.get_payload(0).get_payload())
     return bytes(part.get_payload(decode=True))
@@ -121,7 +119,6 @@ def _is_inline(part: Message, shown: set[str]) -> bool:
 
 
 def _name_of(part: Message) -> str:
-    """Return the decoded file name of a part, or "" if it has none."""
     name = part.get_param("filename", "", "Content-Disposition") or part.get_param("name", "")
     if isinstance(name, tuple):  # RFC 2231
         return _decoded(name[2].encode("latin-1"), name[0])
@@ -133,7 +130,6 @@ def _name_of(part: Message) -> str:
 
 
 def _decoded(word: bytes | str, charset: str | None) -> str:
-    """Decode part of a file name by its declared charset, or else by guessing."""
     raw = word if isinstance(word, bytes) else word.encode("latin-1")
     with suppress(LookupError, ValueError):
         return raw.decode(charset or "utf-8")

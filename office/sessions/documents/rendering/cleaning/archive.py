@@ -26,7 +26,6 @@ class Archive:
         return [name for name in self._package.namelist() if re.fullmatch(pattern, name)]
 
     def contains(self, names: str, pattern: str) -> bool:
-        """Return whether a part whose name matches `names` has content that matches `pattern`."""
         return any(self._matches(name, pattern) for name in self.names(names))
 
     def trees(self, names: str, pattern: str = "") -> Iterator[tuple[str, Element]]:
@@ -36,7 +35,6 @@ class Archive:
                 yield name, self.changed[name] if name in self.changed else self._parse(name)
 
     def repack(self) -> bytes:
-        """Return the whole file with its `changed` and `replaced` parts, less the `dropped`."""
         from lxml import etree
 
         with ZipFile(content := io.BytesIO(), "w") as target:
@@ -85,7 +83,6 @@ def local_name(element: Element) -> str:
 
 
 def descendants(root: Element, *names: str) -> list[Element]:
-    """Return the elements of these names in the root's namespace."""
     return list(root.iter(*(qualified_name(root, name) for name in names)))
 
 
@@ -106,7 +103,6 @@ def remove(*elements: Element) -> None:
 
 
 def replace(element: Element, *replacements: Element) -> None:
-    """Put other elements in an element's place."""
     for replacement in replacements:
         element.addprevious(replacement)
     remove(element)

@@ -39,7 +39,6 @@ def paint_over(picture: Image.Image, view: Image.Image) -> bool:
 
 
 def joined(view: Image.Image | None, other: Image.Image) -> Image.Image:
-    """Return the view of a picture that is shown in one more place."""
     return other if view is None else ImageChops.lighter(view, other)
 
 

@@ -31,7 +31,6 @@ _STYLE_DEPTH = 50  # styles may inherit in a circle
 
 
 def clean_docx(archive: Archive) -> set[str]:
-    """Clean a DOCX in place, and return the kinds of content that were removed."""
     styles, removed = HiddenStyles(archive), set[str]()
     for name, root in archive.trees(_TEXT_PARTS, "" if styles.exist else _NEEDS_CLEANING):
         result = {
@@ -56,7 +55,6 @@ def _remove_comments(root: Element) -> bool:
 
 
 def _accept_changes(root: Element) -> bool:
-    """Accept all tracked changes in a part, and return whether it had any."""
     marks, joined = descendants(root, *_REVISIONS), []
     for mark in marks:
         parent = mark.getparent()
@@ -96,7 +94,6 @@ def _join_with_next(paragraph: Element) -> None:
 
 
 def _next_block(element: Element) -> Element:
-    """Return the next paragraph or table, also into and out of a content control, or None."""
     for sibling in element.itersiblings("{*}p", "{*}tbl", "{*}sdt", "{*}customXml"):
         if (block := next(sibling.iter("{*}p", "{*}tbl"), None)) is not None:
             return block
@@ -106,14 +103,11 @@ def _next_block(element: Element) -> Element:
 
 
 def _has_content(element: Element) -> bool:
-    """Return whether an element has text, or an object such as a picture or a footnote's mark."""
     has_text = any((text.text or "").strip() for text in element.iter("{*}t"))
     return has_text or bool(descendants(element, *_OBJECTS))
 
 
 class HiddenStyles:
-    """Knows which styles hide their text."""
-
     def __init__(self, archive: Archive) -> None:
         roots = [root for _, root in archive.trees(r"(?i)word/styles\d*\.xml", "vanish")]
         styles = [style for root in roots for style in descendants(root, "style")]

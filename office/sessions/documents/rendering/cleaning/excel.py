@@ -1,7 +1,6 @@
 """Replaces formulas such as TODAY() in Excel's workbooks by the values that were saved.
 
-Such a formula is volatile: it would give another value when the file is converted. To freeze it is
-to keep only its saved value.
+Such a formula is volatile: it would give another value when the file is converted.
 """
 
 import re
@@ -43,7 +42,6 @@ def clean_xlsx(archive: Archive) -> set[str]:
 
 
 def _freeze_sheet(sheet: Element, pattern: str) -> None:
-    """Remove the formulas that match a pattern and have a saved value."""
     shared = set[str]()  # a formula that was filled down is written in its first cell only
     for formula in descendants(sheet, "f"):
         is_volatile = formula.get("si") in shared or re.search(pattern, formula.text or "")
@@ -68,7 +66,6 @@ def freeze_xls_formulas(file: IO[bytes]) -> None:
 
 
 def _constants(stream: bytes) -> Iterator[tuple[int, int, int, bytes]]:
-    """Yield where each volatile formula lies, and the record to put there."""
     end, shared = 0, set[bytes]()
     while (start := end) < len(stream):
         kind, formula, end = _record(stream, start)
@@ -90,7 +87,6 @@ def _constants(stream: bytes) -> Iterator[tuple[int, int, int, bytes]]:
 
 
 def _record(stream: bytes, start: int) -> tuple[int, bytes, int]:
-    """Return a record's kind, content and end."""
     body = start + _HEAD.size
     kind, size = _HEAD.unpack(stream[start:body].ljust(_HEAD.size, b"\0"))
     return kind, stream[body : body + size], body + size

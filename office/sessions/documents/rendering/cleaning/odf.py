@@ -51,7 +51,6 @@ def _freeze_fields(root: Element) -> bool:
 
 
 def _freeze_formulas(root: Element) -> None:
-    """Remove formulas such as TODAY() from the cells that have a saved value."""
     for cell in root.iter("{*}table-cell"):
         has_value = len(cell) or any(key.endswith("value") for key in cell.attrib)
         if has_value and re.search(VOLATILE, attribute(cell, "formula")):

@@ -1,7 +1,6 @@
 """Removes notes and cropped-away parts from the pictures of a Word, Excel, PowerPoint or ODF file.
 
-A note is what a camera or an editor has added to a picture. A crop is the share of a picture that
-is cut off at its left, top, right and bottom.
+A crop is the share of a picture that is cut off at its left, top, right and bottom.
 """
 
 import posixpath
@@ -53,7 +52,6 @@ def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
 
 
 def _clean(content: bytes, uses: list[Crop]) -> bytes:
-    """Return a part without its notes and what no use shows of it, if it is a picture."""
     is_cropped = bool(uses) and all(max(crop) > 0 for crop in uses)
     is_other = bool(_OTHER_FORMATS.match(content))
     if is_other or (is_cropped and _is_raster(content)):
@@ -70,7 +68,6 @@ def _is_raster(content: bytes) -> bool:
 
 
 def _view(uses: list[Crop], picture: Image.Image) -> Image.Image:
-    """Return an image that is white where one of its uses shows a picture."""
     side = crops.VIEW_SIDE
     view = Image.new("L", (side, side))
     for left, top, right, bottom in uses:
@@ -92,7 +89,6 @@ def _view(uses: list[Crop], picture: Image.Image) -> Image.Image:
 
 
 def _open_xml_crops(archive: Archive) -> Iterator[tuple[str, Crop]]:
-    """Yield the part's name and the crop for each use of a picture."""
     if not archive.contains(r".*\.(xml|vml)", r"srcRect [ltrb]|crop(left|top|right|bottom)"):
         return
     for name, links in archive.trees(r"(.*/)?_rels/.+\.rels", "/image"):
@@ -123,7 +119,6 @@ def _crop_at(element: Element) -> Crop:
 
 
 def _odf_crops(archive: Archive) -> Iterator[tuple[str, Crop]]:
-    """Yield the part's name and the crop for each use of a picture in an OpenDocument."""
     parts = r"(content|styles)\.xml"
     if not archive.contains(parts, ":clip="):
         return
@@ -156,5 +151,4 @@ def _odf_crop(content: bytes, lengths: list[tuple[str, str]]) -> Crop:
 
 
 def _value(element: Element, name: str) -> str:
-    """Return an attribute of any namespace, or ""."""
     return next((str(value) for key, value in element.items() if key.endswith(f"}}{name}")), "")

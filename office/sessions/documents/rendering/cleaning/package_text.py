@@ -77,7 +77,6 @@ def needs_printing(content: bytes, type: str) -> bool:
 
 
 def _hides_cells(sheet: Element) -> bool:
-    """Return whether a hidden row or column holds a value."""
     from openpyxl.utils import column_index_from_string
 
     hidden = (column for column in descendants(sheet, "col") if column.get("hidden") in _ON)
@@ -108,7 +107,6 @@ def _unlink_remarks(archive: Archive) -> bool:
 
 
 def remove_properties(archive: Archive) -> None:
-    """Remove the properties that name people or describe the file."""
     for name, root in archive.trees(r"docProps/(core|app)\.xml|meta\.xml"):
         if filled := [one for one in root.iter() if local_name(one) in _PROPERTIES and one.text]:
             remove(*filled)
@@ -116,7 +114,6 @@ def remove_properties(archive: Archive) -> None:
 
 
 def _unlink_unused(archive: Archive) -> None:
-    """Remove the links to the pictures, objects and addresses that only removed text had used."""
     for name, part in list(archive.changed.items()):
         folder, file = posixpath.split(name)
         values = {value for element in part.iter("{*}*") for value in element.values()}
@@ -146,7 +143,6 @@ def _targets(folder: str, links: Element) -> Iterator[str]:
 
 
 def _drop(archive: Archive, parts: set[str]) -> None:
-    """Leave parts out of the file, and out of its list of types."""
     archive.dropped |= parts
     for name, types in archive.trees(r"\[Content_Types\]\.xml"):
         remove(*[entry for entry in types if entry.get("PartName", "")[1:] in parts])

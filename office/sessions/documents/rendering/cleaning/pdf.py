@@ -103,7 +103,6 @@ class Cleaner:
         self._keep_only_pages()
 
     def mark_as_copy(self) -> None:
-        """Print the line that marks a redacted copy at the top of every page."""
         from office.sessions.documents.rendering.picture_pages import MARK_HEIGHT, copy_mark
 
         self._keep_only_pages()
@@ -186,7 +185,6 @@ class Cleaner:
             page.Annots = pikepdf.Array(kept)
 
     def _empty_deleted_pages(self, objects: list[Any]) -> None:
-        """Empty the deleted pages that a bookmark or a link still keeps in the file."""
         shown = {page.obj.objgen for page in self._pdf.pages}
         for entry in objects:
             if entry.get("/Type") == Name.Page and entry.objgen not in shown:
@@ -239,7 +237,6 @@ def _is_field(annotation: Any) -> bool:
 
 
 def _typed_value(field: Any) -> str:
-    """Return the text in a form field, which may be stored in its parent, or ""."""
     value = field.get("/V", field.get("/Parent", {}).get("/V"))
     return str(value) if isinstance(value, pikepdf.String) else ""
 
@@ -253,7 +250,6 @@ def _has_undrawn_value(page: Any, redrawn: bool) -> bool:
 
 
 def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
-    """Return the object ids of the layers that are hidden when the PDF is opened."""
     return {
         entry.objgen
         for entry in pdf.Root.get("/OCProperties", {}).get("/D", {}).get("/OFF", ())

@@ -34,15 +34,12 @@ MOST_PIXELS = 40_000_000  # a larger picture does not fit in memory with its mas
 
 
 class CleanedPictures(NamedTuple):
-    """What has become of a PDF's pictures."""
-
     changed: bool
     hid_something: bool
     uncut: list[int]  # pages whose cropped pictures could not be edited
 
 
 def clean_pictures(pdf: pikepdf.Pdf) -> CleanedPictures:
-    """Remove the notes and the cropped-away parts of all pictures of an open PDF."""
     name_inline_pictures(pdf)
     changed = hid_something = False
     for stream in [entry for entry in pdf.objects if isinstance(entry, Stream)]:
@@ -83,7 +80,6 @@ def _remove_cropped(pdf: pikepdf.Pdf) -> tuple[bool, set[int]]:
 
 
 def _with_masks(placements: Iterable[Placement]) -> Iterator[tuple[tuple[int, int], Placement]]:
-    """Yield each placement with the object id of its picture, and with those of its masks."""
     for placement in placements:
         parts = placement.picture, *map(placement.picture.get, ("/SMask", "/Mask"))
         yield from ((part.objgen, placement) for part in parts if isinstance(part, Stream))
@@ -135,7 +131,6 @@ def _paint_over(stream: Any, view: Image.Image) -> bool:
 
 
 def _filters(stream: Any) -> list[tuple[str, Any]]:
-    """Return the names of a stream's filters, outermost first, each with its parameters or None."""
     names, parameters = (
         list(entry) if isinstance(entry, pikepdf.Array) else [entry] * (entry is not None)
         for entry in (stream.get("/Filter"), stream.get("/DecodeParms"))

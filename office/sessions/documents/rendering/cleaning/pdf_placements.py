@@ -1,7 +1,7 @@
 """Finds where a PDF draws its pictures, and how much of each can be seen there.
 
-A form is a form XObject, a nested group of drawing commands. A clip is an area outside which
-nothing is drawn: the polygons of one path, in the page's coordinates.
+A clip is an area outside which nothing is drawn: the polygons of one path, in the page's
+coordinates.
 """
 
 import re
@@ -121,7 +121,6 @@ def _in_form(
 def _follow(
     owner: Any, resources: Any, matrix: Matrix, clips: tuple[Clip, ...], depth: int
 ) -> Iterator[Placement]:
-    """Yield the placements that the commands of a page or form make."""
     named = resources.get("/XObject") if isinstance(resources, Dictionary) else None
     if not isinstance(named, Dictionary) or not _DRAWS.search(commands := _commands(owner)):
         return
@@ -177,7 +176,6 @@ def _polygons(path: list[tuple[str, Any]], matrix: Matrix) -> Clip:
 
 
 def _curve(points: list[Point]) -> Iterator[Point]:
-    """Yield points along a cubic Bézier curve."""
     for step in range(1, CURVE_STEPS + 1):
         t = step / CURVE_STEPS
         weights = (1 - t) ** 3, 3 * t * (1 - t) ** 2, 3 * t**2 * (1 - t), t**3
@@ -191,7 +189,6 @@ def _box(box: Rectangle, matrix: Matrix) -> Clip:
 
 
 def _surrounds(clip: Clip, bounds: Rectangle) -> bool:
-    """Return whether a clip is an upright rectangle around these bounds."""
     corners = {(round(x, 1), round(y, 1)) for polygon in clip for x, y in polygon}
     xs, ys = sorted({x for x, _ in corners}), sorted({y for _, y in corners})
     if (len(corners), len(xs), len(ys)) != (4, 2, 2):

@@ -1,8 +1,4 @@
-"""Makes Word's automatic fields and form fields show the values that were saved with them.
-
-This is called freezing. Otherwise LibreOffice would fill them in anew, for example with today's
-date.
-"""
+"""Makes Word's automatic fields and form fields show the values that were saved with them."""
 
 import re
 import struct
@@ -132,7 +128,6 @@ def _freeze(ended: Field, end: Element) -> bool:
 
 
 def _shows_text(begin: Element, end: Element) -> bool:
-    """Return whether there is text between a field's begin and end marks."""
     run = begin.getparent()
     while run is not None and run is not end.getparent():
         if run.findtext("{*}t", "").strip():
