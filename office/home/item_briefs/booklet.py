@@ -6,7 +6,7 @@ from functools import partial
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.web.requests import PageRequest
-from office.home.item_briefs.shapes import Brief, Line
+from office.home.item_briefs.shapes import Brief, Entry
 from office.kit.search.sources import joined
 from office.papers.registers.books import paper_mark
 from office.text.official.document import Paragraph, Printout, Style
@@ -22,8 +22,8 @@ def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Pr
             blocks.append(
                 Paragraph(joined(part.title, part.source, *part.notes), bold=(part.title,))
             )
-            for line in part.lines:
-                blocks += _paragraphs(language, line)
+            for entry in part.lines:
+                blocks += _paragraphs(language, entry)
     return Printout(
         kind=t("item_briefs.booklet_kind"),
         title=name,
@@ -36,19 +36,21 @@ def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Pr
     )
 
 
-def _paragraphs(language: str, line: Line) -> Iterator[Paragraph]:
+def _paragraphs(language: str, entry: Entry) -> Iterator[Paragraph]:
     t = partial(text, language)
     # A copy keeps no colours, so changed words are named.
     words = "".join(
-        t(f"item_briefs.printed_{mark}", words=piece) if mark in ("removed", "added") else piece
-        for piece, mark in line.pieces
+        t(f"item_briefs.printed_{mark}", words=fragment)
+        if mark in ("removed", "added")
+        else fragment
+        for fragment, mark in entry.pieces
     )
-    source = joined(line.where, t("item_briefs.scanned") if line.scanned else "")
-    quotation = f"“{words}”" if line.quoted else words
-    if line.label or line.lead:
-        yield Paragraph(joined(line.label, " / ".join(line.lead)), Style.BASIS)
-    strong = tuple(piece for piece, mark in line.pieces if mark == "strong")
+    source = joined(entry.where, t("item_briefs.scanned") if entry.scanned else "")
+    quotation = f"“{words}”" if entry.quoted else words
+    if entry.label or entry.lead:
+        yield Paragraph(joined(entry.label, " / ".join(entry.lead)), Style.BASIS)
+    strong = tuple(fragment for fragment, mark in entry.pieces if mark == "strong")
     for row in (f"- {quotation} ({source})" if source else f"- {quotation}").splitlines():
-        yield Paragraph(row, bold=tuple(piece for piece in strong if piece in row))
-    if line.aside:
-        yield Paragraph(joined(line.aside_label, " ".join(line.aside.split())), Style.BASIS)
+        yield Paragraph(row, bold=tuple(fragment for fragment in strong if fragment in row))
+    if entry.aside:
+        yield Paragraph(joined(entry.aside_label, " ".join(entry.aside.split())), Style.BASIS)

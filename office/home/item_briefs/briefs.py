@@ -9,9 +9,9 @@ from sqlalchemy import Connection, or_, select
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.home.item_briefs.extracts import load_versions, request_extracts
-from office.home.item_briefs.papers import ItemPapers
+from office.home.item_briefs.quoted_parts import ItemDocuments
 from office.home.item_briefs.records import Place, record_parts
-from office.home.item_briefs.shapes import Brief, Line, Part, PartName
+from office.home.item_briefs.shapes import Brief, Entry, Part, PartName
 from office.home.item_briefs.tables import hidden_lines
 from office.sessions.documents.access import (
     KEEPERS,
@@ -33,7 +33,7 @@ def load_brief(
 ) -> Brief:
     """Return the brief of an item in the request's session.
 
-    A preview keeps the hidden lines. A brief `for_all` quotes only what every reader may read.
+    A preview keeps the hidden entries. A brief `for_all` quotes only what every reader may read.
     """
     reader = reader_of(request)
     with request.site.office.connect() as connection:
@@ -47,23 +47,23 @@ def load_brief(
         allowed = readable_in_meeting(reader) if len(places) > 1 else readable(reader)
         if for_all:
             allowed &= documents.c.to_all & ~is_stored_as_closed()
-        papers = ItemPapers(
+        quoted = ItemDocuments(
             request, connection, load_versions(connection, allowed & filed), language
         )
-        parts = list(papers.parts())
+        parts = list(quoted.parts())
         if request.user.roles_in(places[0][0]) & (MEMBERS | KEEPERS):
             parts += record_parts(request, connection, places, language)
         hidden = _hidden_keys(connection, places)
-    if papers.unprepared:
-        request_extracts(request.site.office, papers.unprepared)
+    if quoted.unprepared:
+        request_extracts(request.site.office, quoted.unprepared)
     parts.sort(key=lambda part: list(PartName).index(part.name))
     finished = (_finish(part, hidden, language, preview=preview) for part in parts)
     found = [part for part in finished if part.lines]
-    return Brief(item=item, parts=found, preparing=bool(papers.unprepared))
+    return Brief(item=item, parts=found, preparing=bool(quoted.unprepared))
 
 
 def open_places(connection: Connection, reader: Reader, item: str) -> list[Place]:
-    """Return the places whose papers go into an item's brief, the item's own first.
+    """Return the places whose documents go into an item's brief, the item's own first.
 
     In a committee's meeting, the council's items that it appraises follow. Secret items and
     closed business are left out; if the item itself is one, the list is empty.
@@ -92,35 +92,35 @@ def _hidden_keys(connection: Connection, places: Collection[Place]) -> set[str]:
 
 
 def _finish(part: Part, hidden: set[str], language: str, *, preview: bool) -> Part:
-    """Remove a part's hidden lines, or only mark them in a preview, and note how many were
+    """Remove a part's hidden entries, or only mark them in a preview, and note how many were
     selected.
     """
-    lines = [replace(line, hidden=line.key in hidden) for line in part.lines]
-    count = sum(line.quoted and not line.hidden for line in lines)
+    entries = [replace(entry, hidden=entry.key in hidden) for entry in part.lines]
+    count = sum(entry.quoted and not entry.hidden for entry in entries)
     notes = part.notes
     if count and (part.name is PartName.DECISIONS or count < part.total):
         key = f"item_briefs.selected_{part.name}"
         notes = [text(language, key, count=count, total=part.total), *notes]
     if preview:
-        return replace(part, lines=lines, notes=notes, shown=len(lines))
-    lines = _without_repeated_leads([line for line in lines if not line.hidden])
-    return replace(part, lines=lines, notes=notes)
+        return replace(part, lines=entries, notes=notes, shown=len(entries))
+    entries = _without_repeated_leads([entry for entry in entries if not entry.hidden])
+    return replace(part, lines=entries, notes=notes)
 
 
-def _without_repeated_leads(lines: list[Line]) -> list[Line]:
-    """Leave out the headings that a line shares with the one above it, unless they negate it."""
+def _without_repeated_leads(entries: list[Entry]) -> list[Entry]:
+    """Leave out the headings that an entry shares with the one above it, unless they negate it."""
     result, above = [], list[str]()
-    for line in lines:
+    for entry in entries:
         shared = 0
-        while shared < min(len(above), len(line.lead)) and above[shared] == line.lead[shared]:
+        while shared < min(len(above), len(entry.lead)) and above[shared] == entry.lead[shared]:
             shared += 1
-        if shared == len(line.lead) < len(above):
+        if shared == len(entry.lead) < len(above):
             shared -= 1  # else it would seem to stand under the deeper heading
         lead = [
             heading
-            for at, heading in enumerate(line.lead)
+            for at, heading in enumerate(entry.lead)
             if at >= shared or _NEGATES.search(heading)
         ]
-        result.append(replace(line, lead=lead))
-        above = line.lead
+        result.append(replace(entry, lead=lead))
+        above = entry.lead
     return result

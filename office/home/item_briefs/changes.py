@@ -1,4 +1,4 @@
-"""Quotes the clauses in which two versions of a paper differ."""
+"""Quotes the clauses in which two versions of a document differ."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from office.home.item_briefs.paragraphs import Paragraph
 from office.home.item_briefs.quotations import LONGEST, LONGEST_HEADING, Extract, Quotation
-from office.home.item_briefs.shapes import Piece
+from office.home.item_briefs.shapes import Fragment
 from office.sessions.documents.compare.clauses import Clause, Place
 from office.sessions.documents.compare.rules import CellChange, ClauseDiff, Fate, merged_words
 
@@ -74,15 +74,15 @@ def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
             )
             rows.setdefault((clause.place, fate, cell.page, cell.y), []).append(cell)
     for (place, fate, page, y), cells in rows.items():
-        pieces: list[Piece] = []
+        fragments: list[Fragment] = []
         for cell in cells:
-            pieces.append(("\n" * bool(pieces) + (cell.column and f"{cell.column}: "), ""))
+            fragments.append(("\n" * bool(fragments) + (cell.column and f"{cell.column}: "), ""))
             is_reworded = fate is Fate.CHANGED
-            pieces += (
+            fragments += (
                 merged_words(cell.old, cell.new) if is_reworded else [(cell.old or cell.new, "")]
             )
         quotation = Quotation(
-            pieces=[piece for piece in pieces if piece[0]],
+            pieces=[fragment for fragment in fragments if fragment[0]],
             lead=[cells[0].row],
             article=place.article,
             clause=place.clause,

@@ -13,7 +13,7 @@ _NAMES_MATTER = re.compile(
     r"(?i)(?:(?:về|đối với) )?(?:dự thảo|nghị quyết|báo cáo|tờ trình|đề án|tình hình)\b"
 )
 _OPENING = re.compile(r"(?i)(?:về|đối với) [^:.]+")
-# Folded words that the titles of most papers have.
+# Folded words that the titles of most documents have.
 _USUAL = re.compile(
     r"\b(?:ve viec|ve|doi voi|du thao|dt|nghi quyet|nq|bao cao|bc|to trinh|ttr|quy dinh|ban hanh"
     r"|tren dia ban.*|cua (?:uy ban|ubnd|hoi dong|hdnd).*|cac"
@@ -30,15 +30,15 @@ class Concern(IntEnum):
 
 
 def concerns_of(quotations: Sequence[Quotation], titles: Collection[str]) -> list[Concern]:
-    """Return what each quotation concerns, given the titles of the item's papers.
+    """Return what each quotation concerns, given the titles of the item's documents.
 
     All are GENERAL unless the appraisal has both a section on the item and one on something else.
     """
-    subjects = list(map(_pairs, titles))
+    topics = list(map(_pairs, titles))
     headings = list(map(_headings, quotations))
     common = set.intersection(*headings) if headings else set()
     shares = {
-        heading: max((_share(_pairs(heading), subject) for subject in subjects), default=0)
+        heading: max((_share(_pairs(heading), topic) for topic in topics), default=0)
         for heading in set().union(*headings) - common
     }
     least = max(LEAST_SHARED, NEAR_BEST * max(shares.values(), default=0))

@@ -1,13 +1,14 @@
 """A clerk's edits to the brief of an agenda item, and their deletion when it becomes secret."""
 
 from collections.abc import Collection
+from typing import Any
 
 from sqlalchemy import ColumnElement, select
 
 from hub.errors import UserError
 from office.casework.petitions.store import OWN
 from office.casework.petitions.tables import Petition, petitions
-from office.home.item_briefs.shapes import Line
+from office.home.item_briefs.shapes import Entry
 from office.home.item_briefs.tables import answers, extracts, hidden_lines, links
 from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
@@ -20,8 +21,8 @@ from office.sessions.documents.tables import documents, renditions, versions
 LONGEST_ANSWER = 1000
 
 
-def set_hidden(tx: Change, session: int, item: str, line: str, *, hidden: bool) -> None:
-    key = {"session": session, "item": item, "line": line}
+def set_hidden(tx: Change, session: int, item: str, entry: str, *, hidden: bool) -> None:
+    key = {"session": session, "item": item, "line": entry}
     existing = tx.connection.scalar(select(hidden_lines.c.id).filter_by(**key))
     if hidden and not existing:
         tx.insert(hidden_lines, **key)
@@ -29,15 +30,15 @@ def set_hidden(tx: Change, session: int, item: str, line: str, *, hidden: bool) 
         tx.delete(hidden_lines, existing)
 
 
-def save_answer(tx: Change, line: Line, answer: str, seen: str) -> None:
+def save_answer(tx: Change, entry: Entry, answer: str, seen: str) -> None:
     """Record the drafter's answer to a point. An empty one is removed.
 
     `seen` is the fingerprint of the answer that the form showed.
     """
     if len(answer) > LONGEST_ANSWER:
         raise UserError("parts.too_long", count=len(answer), limit=LONGEST_ANSWER)
-    rendition = tx.connection.scalar(select(versions.c.rendition).filter_by(id=line.version))
-    key = {"rendition": rendition, "line": line.key}
+    rendition = tx.connection.scalar(select(versions.c.rendition).filter_by(id=entry.version))
+    key = {"rendition": rendition, "line": entry.key}
     existing = tx.connection.execute(select(answers).filter_by(**key)).first()
     stored = existing.text if existing else ""
     if stored != answer and seen != fingerprint_of(stored):
@@ -60,14 +61,14 @@ def link_petition(tx: Change, session: int, item: str, code: str) -> int:
     petition = tx.connection.scalar(select(HEAD).where(named, OWN))
     if petition is None:
         raise UserError("item_briefs.no_petition", code=code)
-    _link(tx, session=session, item=item, petition=petition)
+    _link(tx, session, item, petition=petition)
     return int(petition)
 
 
 def link_promise(tx: Change, session: int, item: str, promise: str) -> None:
     if not tx.connection.scalar(select(promises.c.id).filter_by(id=promise)):
         raise UserError("ledger.gone")
-    _link(tx, session=session, item=item, promise=promise)
+    _link(tx, session, item, promise=promise)
 
 
 def unlink(tx: Change, session: int, item: str, link: int) -> None:
@@ -75,9 +76,12 @@ def unlink(tx: Change, session: int, item: str, link: int) -> None:
         tx.delete(links, link)
 
 
-def _link(tx: Change, **values: object) -> None:
-    if not tx.connection.scalar(select(links.c.id).filter_by(**values)):
-        tx.insert(links, **values)
+def _link(
+    tx: Change, session: int, item: str, *, petition: int | None = None, promise: str | None = None
+) -> None:
+    target: dict[str, Any] = {"promise": promise} if petition is None else {"petition": petition}
+    if not tx.connection.scalar(select(links.c.id).filter_by(session=session, item=item, **target)):
+        tx.insert(links, session=session, item=item, **target)
 
 
 def forget_erased(tx: Change) -> None:

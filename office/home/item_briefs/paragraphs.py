@@ -1,4 +1,4 @@
-"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it."""
+"""Reads a document's pages as whole paragraphs, each with the headings and lead-ins above it."""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -82,15 +82,15 @@ class Paragraph(Struct, eq=False):
 
 
 def read_paragraphs(pages: Pages, scanned: Collection[int] = ()) -> list[Paragraph]:
-    """Return a paper's paragraphs without page numbers, running heads and the signature."""
+    """Return a document's paragraphs without page numbers, running heads and the signature."""
     paragraphs: list[Paragraph] = []
-    for piece in _pieces(pages, scanned):
-        if paragraphs and _continues(paragraphs[-1], piece):
-            may_be_heading = piece.text[0].isupper() and piece.page == paragraphs[-1].page
-            paragraphs[-1].text += ("\n" if may_be_heading else " ") + piece.text
-            paragraphs[-1].scanned |= piece.scanned
+    for fragment in _fragments(pages, scanned):
+        if paragraphs and _continues(paragraphs[-1], fragment):
+            may_be_heading = fragment.text[0].isupper() and fragment.page == paragraphs[-1].page
+            paragraphs[-1].text += ("\n" if may_be_heading else " ") + fragment.text
+            paragraphs[-1].scanned |= fragment.scanned
         else:
-            paragraphs.append(piece)
+            paragraphs.append(fragment)
     quoted = quoted_positions([paragraph.text for paragraph in paragraphs])
     for position, paragraph in enumerate(paragraphs):
         paragraph.amending = position in quoted or paragraph.text.startswith(("“", '"'))
@@ -99,8 +99,8 @@ def read_paragraphs(pages: Pages, scanned: Collection[int] = ()) -> list[Paragra
     return paragraphs
 
 
-def _pieces(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
-    """Yield each page's paragraphs without headers. Some are only pieces that a break has cut."""
+def _fragments(pages: Pages, scanned: Collection[int]) -> Iterator[Paragraph]:
+    """Yield each page's paragraphs without headers. A break may have cut some into fragments."""
     read = [read_page(number, page) for number, page in enumerate(pages, 1)]
     heads = set(headers_of(read))
     for number, page in enumerate(read, 1):
@@ -119,30 +119,30 @@ def _is_beside(words: Words, other: Words) -> bool:
     )
 
 
-def _continues(before: Paragraph, piece: Paragraph) -> bool:
-    if before.in_table or piece.in_table or _SIGNATURE.match(piece.text):
+def _continues(before: Paragraph, fragment: Paragraph) -> bool:
+    if before.in_table or fragment.in_table or _SIGNATURE.match(fragment.text):
         return False
     is_closed = before.text.endswith(_ENDS_SENTENCE)
-    is_cut = not is_closed and (len(before.text) > FULL_LINE or piece.page != before.page)
-    if piece.level == BULLET:  # "kinh tế" and "- xã hội"
-        return is_cut and (piece.words[:1].islower() or piece.page != before.page)
-    if piece.text.startswith("“"):
+    is_cut = not is_closed and (len(before.text) > FULL_LINE or fragment.page != before.page)
+    if fragment.level == BULLET:  # "kinh tế" and "- xã hội"
+        return is_cut and (fragment.words[:1].islower() or fragment.page != before.page)
+    if fragment.text.startswith("“"):
         return is_cut and not before.opens_list
-    if piece.level != UNNUMBERED:  # "… tại" and "Điều 5." are one reference
-        begins_nothing = not piece.words[:1].isupper() and piece.page != before.page
+    if fragment.level != UNNUMBERED:  # "… tại" and "Điều 5." are one reference
+        begins_nothing = not fragment.words[:1].isupper() and fragment.page != before.page
         return before.text.endswith(_BEFORE_REFERENCE) or (is_cut and begins_nothing)
-    if piece.text[0].islower() or before.text.endswith(","):
+    if fragment.text[0].islower() or before.text.endswith(","):
         return True
-    if before.text.isupper() or _stands_alone(piece):
+    if before.text.isupper() or _stands_alone(fragment):
         return False
     # Rather join two paragraphs than part a sentence from the one that it limits.
     is_full_line = len(before.text) > FULL_LINE and before.level != ARTICLE
-    return piece.page != before.page or (is_full_line and not is_closed)
+    return fragment.page != before.page or (is_full_line and not is_closed)
 
 
-def _stands_alone(piece: Paragraph) -> bool:
-    is_title = piece.text.isupper() and piece.text[0].isalpha() and " " in piece.text
-    return is_title or piece.text.startswith("Trên đây là") or bool(ENACTED.match(piece.text))
+def _stands_alone(fragment: Paragraph) -> bool:
+    is_title = fragment.text.isupper() and fragment.text[0].isalpha() and " " in fragment.text
+    return is_title or fragment.text.startswith("Trên đây là") or bool(ENACTED.match(fragment.text))
 
 
 def _without_signatures(paragraphs: Sequence[Paragraph]) -> Iterator[Paragraph]:
@@ -179,7 +179,7 @@ def _rank(paragraph: Paragraph, following: Paragraph | None) -> float:
     """Return a paragraph's depth in the outline; a smaller number is a higher heading.
 
     One without a number ranks just above the list that it opens, or else above bullets. Quoted
-    amending text ranks below all of the paper's own.
+    amending text ranks below all of the document's own.
     """
     rank: float = paragraph.level
     if rank == UNNUMBERED:

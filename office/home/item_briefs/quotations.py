@@ -1,4 +1,4 @@
-"""Cuts whole clauses out of a paper, with everything that limits them."""
+"""Cuts whole clauses out of a document, with everything that limits them."""
 
 import re
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ from office.home.item_briefs.paragraphs import (
     UNNUMBERED,
     Paragraph,
 )
-from office.home.item_briefs.shapes import Piece
+from office.home.item_briefs.shapes import Fragment
 from office.sessions.documents.content import GRID
 
 LONGEST = 1400  # letters; a longer clause is left out, never shortened
@@ -30,9 +30,9 @@ _PREAMBLE = re.compile(r"(?:báo cáo|có ý kiến|tổng hợp)[^.:]{0,90} nh�
 
 
 class Quotation(Struct, frozen=True, kw_only=True):
-    """Whole paragraphs of a paper, one a line, and the place where they begin."""
+    """Whole paragraphs of a document, one a line, and the place where they begin."""
 
-    pieces: list[Piece]
+    pieces: list[Fragment]
     lead: list[str] = []
     article: str = ""
     clause: str = ""
@@ -107,7 +107,7 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
         return None
     stands_alone = ENACTED.match(first.text)  # it merely follows the last article
     leads = [above for above in first.ancestors if _governs(above) and not stands_alone]
-    # The paper opens at the lead-in, if that is on the same page.
+    # The document opens at the lead-in, if that is on the same page.
     lead_in = leads[-1] if leads and leads[-1].opens_list else first
     return Quotation(
         pieces=_marked(text, strong) if strong else [(text, "")],
@@ -142,10 +142,10 @@ def _governs(above: Paragraph) -> bool:
     return bool(above.words) and not is_preamble and (above.opens_list or not is_sentence)
 
 
-def _marked(text: str, strong: re.Pattern[str]) -> list[Piece]:
-    """Split a text into pieces, with each match of a pattern marked as strong."""
-    pieces, end = [], 0
+def _marked(text: str, strong: re.Pattern[str]) -> list[Fragment]:
+    """Split a text into fragments, with each match of a pattern marked as strong."""
+    fragments, end = [], 0
     for match in strong.finditer(text):
-        pieces += [(text[end : match.start()], ""), (match[0], "strong")]
+        fragments += [(text[end : match.start()], ""), (match[0], "strong")]
         end = match.end()
-    return [piece for piece in (*pieces, (text[end:], "")) if piece[0]]
+    return [fragment for fragment in (*fragments, (text[end:], "")) if fragment[0]]

@@ -10,8 +10,8 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.casework.petitions.meetings.store import OWN as VOTERS
 from office.casework.petitions.tables import petitions
-from office.home.item_briefs.papers import SHOWN
-from office.home.item_briefs.shapes import Line, Part, PartName
+from office.home.item_briefs.quoted_parts import SHOWN
+from office.home.item_briefs.shapes import Entry, Part, PartName
 from office.home.item_briefs.tables import links
 from office.home.my_work.briefing.content import describe_petitions
 from office.home.my_work.briefing.places import Places, constituency
@@ -34,18 +34,18 @@ def record_parts(
         return
     communes = constituency(connection, request)
     own_petitions = communes.petition_ids(connection) if petition_ids else set()
-    lines = {
+    entries = {
         PartName.PROMISES: _promises(request, connection, promise_ids, communes, language),
         PartName.PETITIONS: _petitions(request, connection, petition_ids, own_petitions, language),
     }
-    for name, found in lines.items():
+    for name, found in entries.items():
         title = text(language, f"item_briefs.part_{name}")
         yield Part(name=name, title=title, lines=sorted(found, key=_is_elsewhere), shown=SHOWN)
 
 
-def _is_elsewhere(line: Line) -> bool:
-    """Return whether a line is not about the reader's own communes. Only those have a label."""
-    return not line.label
+def _is_elsewhere(entry: Entry) -> bool:
+    """Return whether an entry is not about the reader's own communes. Only those have a label."""
+    return not entry.label
 
 
 def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str], set[int]]:
@@ -77,14 +77,14 @@ def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str]
 
 def _promises(
     request: PageRequest, connection: Connection, ids: set[str], communes: Places, language: str
-) -> Iterator[Line]:
+) -> Iterator[Entry]:
     if not (ids and module_on("supervision")):
         return
     t = partial(text, language)
     for promise, _, judgement in judged_promises(connection, request.today):
         if promise.id in ids and request.user.knows_of(promise.session):
             is_local = not communes.everywhere and communes.are_named_in(promise.text)
-            yield Line(
+            yield Entry(
                 key=f"promise:{promise.id}",
                 pieces=[(promise.text, "")],
                 label=t("item_briefs.own_commune") if is_local else "",
@@ -99,13 +99,13 @@ def _promises(
 
 def _petitions(
     request: PageRequest, connection: Connection, ids: set[int], local_ids: set[int], language: str
-) -> Iterator[Line]:
+) -> Iterator[Entry]:
     if not (ids and module_on("petitions")):
         return
     has_sheet = may_see(request.site, request.user, VOTERS)
     for petition in describe_petitions(connection, request.today, ids, language):
         is_local = petition.id in local_ids
-        yield Line(
+        yield Entry(
             key=f"petition:{petition.id}",
             pieces=[(petition.text, "")],
             label=text(language, "item_briefs.own_commune") if is_local else "",

@@ -5,7 +5,7 @@ from enum import StrEnum, auto
 from msgspec import Struct
 
 # A stretch of a text, and its mark: "", "strong", "removed" or "added".
-Piece = tuple[str, str]
+Fragment = tuple[str, str]
 
 
 class PartName(StrEnum):
@@ -20,14 +20,14 @@ class PartName(StrEnum):
     PETITIONS = auto()
 
 
-class Line(Struct, frozen=True, kw_only=True):
+class Entry(Struct, frozen=True, kw_only=True):
     """A quotation or a record. Labels are translated; `lead` and a quotation are the source's."""
 
     key: str
-    pieces: list[Piece]
+    pieces: list[Fragment]
     quoted: bool = True
     label: str = ""  # "Điều 3"
-    lead: list[str] = []  # the headings and lead-ins above it that the line before does not share
+    lead: list[str] = []  # the headings and lead-ins above it that the entry before does not share
     where: str = ""  # "trang 2" or "KN-0009"
     scanned: bool = False  # the words come from OCR
     version: int = 0  # the document's version that it opens, at `page` and `y`
@@ -38,18 +38,18 @@ class Line(Struct, frozen=True, kw_only=True):
     aside: str = ""  # the drafter's answer, or the state of a promise or petition
     is_point: bool = False  # the committee asks something of the drafter
     unanswered: bool = False
-    hidden: bool = False  # only a clerk's preview has such lines
+    hidden: bool = False  # only a clerk's preview has such entries
 
 
 class Part(Struct, frozen=True, kw_only=True):
-    """One part of a brief. Its first `shown` lines stand unfolded."""
+    """One part of a brief. Its first `shown` entries stand unfolded."""
 
     name: PartName
     title: str
     notes: list[str] = []
-    lines: list[Line]
+    lines: list[Entry]
     shown: int
-    total: int = 0  # the clauses, passages or changes that the lines were chosen from
+    total: int = 0  # the clauses, passages or changes that the entries were chosen from
     version: int = 0  # of the document that it rests on
     source: str = ""  # that document's name: "Dự thảo lần 2"
 
@@ -57,4 +57,4 @@ class Part(Struct, frozen=True, kw_only=True):
 class Brief(Struct, frozen=True, kw_only=True):
     item: str
     parts: list[Part]
-    preparing: bool = False  # the worker has not read all papers yet, so ask again
+    preparing: bool = False  # the worker has not read all documents yet, so ask again

@@ -52,5 +52,5 @@ links = Table(
     sqlite_autoincrement=True,
 )
 
-citizen_words.exempt(extracts, "content")  # quotations of issued papers
+citizen_words.exempt(extracts, "content")  # quotations of issued documents
 citizen_words.copied(answers, "text")

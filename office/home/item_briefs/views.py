@@ -37,7 +37,7 @@ from office.text.official.files import MAKERS
 MOST_PROMISES = 300  # that the clerk can choose from, the latest first
 
 
-class AgendaLine(NamedTuple):
+class AgendaEntry(NamedTuple):
     id: str
     number: int
     title: str
@@ -51,18 +51,18 @@ def for_tablet(request: PageRequest) -> Response:
 
 
 def for_delegate(request: PageRequest) -> Response:
-    """List a meeting's items, or show the brief of `?item=` with its papers."""
+    """List a meeting's items, or show the brief of `?item=` with its documents."""
     context = get_session(request)
     agenda = _agenda(request, context)
     if "item" not in request.query:
         return render(request, "item_briefs/agenda.html", held=context, agenda=agenda)
     # An open page redraws itself, so an item that is withheld must still answer, with nothing.
-    gone = AgendaLine("", 0, text(request.user.language, "item_briefs.title"))
+    gone = AgendaEntry("", 0, text(request.user.language, "item_briefs.title"))
     line = next((line for line in agenda if line.id == request.query["item"]), gone)
-    papers = shelf_of(request.db, reader_of(request), context.number)["documents"]
+    documents = shelf_of(request.db, reader_of(request), context.number)["documents"]
     brief = load_brief(request, line.id, request.user.language)
     return render(
-        request, "item_briefs/own.html", held=context, item=line, brief=brief, papers=papers
+        request, "item_briefs/own.html", held=context, item=line, brief=brief, documents=documents
     )
 
 
@@ -70,7 +70,7 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     if "item" not in request.query:
         return request.redirect(list_path(context.number))
-    line = _agenda_line(request, context, request.query["item"])
+    line = _agenda_entry(request, context, request.query["item"])
     brief = load_brief(request, line.id, request.user.language, preview=True)
     promise = promises.c
     recent = select(promise.id, promise.session, promise.body, promise.text).order_by(
@@ -107,7 +107,7 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 def edit(request: PageRequest) -> Response:
     context = get_session(request)
-    item = _agenda_line(request, context, request.query.get("item", "")).id
+    item = _agenda_entry(request, context, request.query.get("item", "")).id
     brief = load_brief(request, item, request.user.language, preview=True)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -146,23 +146,23 @@ def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Bri
         operations.unlink(tx, *place, parse_id(form.get("link", "")))
 
 
-def _agenda_line(request: PageRequest, context: SessionContext, item: str) -> AgendaLine:
+def _agenda_entry(request: PageRequest, context: SessionContext, item: str) -> AgendaEntry:
     """Return an item's number and title, or raise NotFound if it is not on the agenda."""
     meeting = known_meeting(request, context.number, context.meeting)
     or_404(item if item in meeting.agenda else None)
-    return AgendaLine(item, meeting.agenda.index(item) + 1, meeting.items[item].title)
+    return AgendaEntry(item, meeting.agenda.index(item) + 1, meeting.items[item].title)
 
 
-def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
+def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaEntry]:
     reader, meeting = reader_of(request), known_meeting(request, context.number, context.meeting)
     closed = reader.closed_in(context.number)
-    papers = shelf_of(request.db, reader, context.number)["documents"]
-    filled = {paper["item"] for paper in papers}
+    documents = shelf_of(request.db, reader, context.number)["documents"]
+    filled = {document["item"] for document in documents}
     if context.roles & (MEMBERS | KEEPERS):
         linked = select(links.c.item).filter_by(session=context.number)
         filled.update(request.db.scalars(linked))
     return [
-        AgendaLine(item, number, meeting.items[item].title)
+        AgendaEntry(item, number, meeting.items[item].title)
         for number, item in enumerate(meeting.agenda, 1)
         if item in filled
         and item not in closed.on_paper
@@ -184,8 +184,8 @@ def booklet(request: PageRequest, *, for_all: bool = False) -> Response:
         raise UserError("item_briefs.booklet_preparing")
     if not briefs:
         raise UserError("item_briefs.booklet_empty")
-    paper = printout(request, context.meeting.session.name, briefs)
-    return download(request, make_file(MAKERS["pdf"], paper), "diem-chinh.pdf")
+    document = printout(request, context.meeting.session.name, briefs)
+    return download(request, make_file(MAKERS["pdf"], document), "diem-chinh.pdf")
 
 
 def handout(request: PageRequest) -> Response:

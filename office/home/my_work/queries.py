@@ -88,8 +88,8 @@ def files_to_appraise(request: PageRequest) -> list[VersionDetails]:
     return [row for row in newest if row.issued_at is None]
 
 
-def meetings_with_papers(request: PageRequest) -> dict[int, str]:
-    """Name the coming meetings in which the user has a paper to read or a draft to appraise."""
+def meetings_with_documents(request: PageRequest) -> dict[int, str]:
+    """Name the coming meetings in which the user has a document to read or a draft to appraise."""
     ahead = _coming_meetings(request)
     query = select(documents.c.session).select_from(SHELF).distinct()
     issued = readable(reader_of(request)) & documents.c.session.in_(ahead)

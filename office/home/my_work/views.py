@@ -27,7 +27,7 @@ def index(request: PageRequest) -> Response:
     may_ask = may_open(f"{OWN_PATH}/new")
     written = asked_by(request) if may_ask else []
     documents = queries.unread_documents(request)
-    with_papers = queries.meetings_with_papers(request)
+    with_documents = queries.meetings_with_documents(request)
     to_appraise = queries.files_to_appraise(request)
     counts = constituency_counts(request) if may_open(VOTERS) else None
     opinions = (
@@ -43,7 +43,7 @@ def index(request: PageRequest) -> Response:
         events=queries.next_events(request),
         link_to=partial(link_to, request),
         documents=documents,
-        with_papers=with_papers,
+        with_documents=with_documents,
         to_appraise=to_appraise,
         questions=questions,
         unavailable=unavailable,

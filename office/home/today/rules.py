@@ -20,7 +20,7 @@ class When(NamedTuple):
     late: bool = False
 
 
-class AreaLine(NamedTuple):
+class AreaTodos(NamedTuple):
     """The to-dos of one menu area that are not among the most urgent."""
 
     area: Area
@@ -33,7 +33,7 @@ class DayPlan(NamedTuple):
 
     appointments: list[Todo]
     urgent: list[Todo]
-    areas: list[AreaLine]
+    areas: list[AreaTodos]
     running: list[Todo]
     waiting: list[Todo]
     first: Todo | None
@@ -55,7 +55,7 @@ def plan_day(todos: Iterable[Todo], today: date, area_of: Callable[[str], Area])
         spans = {area_of(part.path) for part in todo.parts or (todo,)}
         rest[spans.pop() if len(spans) == 1 else Area.TODAY].append(todo)
     areas = [
-        AreaLine(area, group, sum((todo.due or today) < today for todo in group))
+        AreaTodos(area, group, sum((todo.due or today) < today for todo in group))
         for area, group in rest.items()
         if group
     ]

@@ -324,7 +324,7 @@ def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) ->
     days, statuses = {event.id: event.day for event in summons.events}, []
     for line in summons.lines:
         folder = by_item[line.item]
-        living = [paper for paper in folder.papers if paper.is_living]
+        living = [paper for paper in folder.documents if paper.is_living]
         counts = sum(paper.is_sent for paper in living), len(living)
         lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
         state = readiness(line, *counts, late, lacks=lacks, partial=is_partial)

@@ -1,8 +1,4 @@
-"""Decides who may read which version. Lists, pages, search and exports all use these conditions.
-
-A version is withheld if its agenda item is a state secret, or if it is closed business
-(`closed.py`).
-"""
+"""Decides who may read which version. Lists, pages, search and exports all use these conditions."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -63,7 +59,7 @@ MEMBERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING})  # all sess
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited to
 READERS = InAnySession(KEEPERS | MEMBERS | GUESTS)
 
-# Selects `document` and `reason` of the papers whose business was withdrawn, such as a draft's.
+# Selects `document` and `reason` of the documents whose business was withdrawn, such as a draft's.
 # Their readers lose them for as long as it stays so. The office keeps them.
 WITHDRAWN_BUSINESS: Hook[Select[*tuple[Any, ...]]] = Hook()
 # Returns a query for `file` (a digest) and `reason` of files that were handed in and then rejected.
@@ -90,7 +86,7 @@ _FROM_DRAFTING_BODY = exists().where(
     _MAIN.c.body == documents.c.body,
     _MAIN.c.body != "",
 )
-# The condition on `SHELF` that a version belongs to the papers that a committee appraises.
+# The condition on `SHELF` that a version belongs to the documents that a committee appraises.
 IN_FILE = and_(
     documents.c.item != "",
     documents.c.kind.in_(FILE_KINDS)
@@ -170,7 +166,7 @@ def reader_of(request: PageRequest) -> Reader:
 
 
 def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
-    """Return whether these roles in a body's meeting give access to the unissued papers that the
+    """Return whether these roles in a body's meeting give access to the unissued documents that the
     body appraises.
     """
     kinds = {body.kind for body in host.bodies} if host else set()

@@ -37,7 +37,9 @@ def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnEleme
 
 
 def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> AppraisedItems:
-    """Return the appraised items that have no papers, or a paper that some member cannot read."""
+    """Return the appraised items that have no documents, or a document that some member cannot
+    read.
+    """
     if not (appraised := appraised_items(connection, session)):
         return {}
     members = {person.id for person in meeting.people.values() if MEMBERS & {*person.roles}}
@@ -59,7 +61,7 @@ def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> 
 def _items_readable_before_issue(
     connection: Connection, session: int, meeting: Meeting
 ) -> set[tuple[int, str]]:
-    """Return the council's items whose unissued papers all members of a meeting may read."""
+    """Return the council's items whose unissued documents all members of a meeting may read."""
     units = [body.unit for body in meeting.host.bodies] if meeting.host else []
     queries = []
     if may_appraise(meeting.host, MEMBERS):

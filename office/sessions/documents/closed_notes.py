@@ -1,4 +1,4 @@
-"""Stores in the office's database which papers of a session are closed to whom.
+"""Stores in the office's database which documents of a session are closed to whom.
 
 The portal and the workers load no session, and the hub keeps only a few. An audience is the people
 who missed the same closed periods. The rows are a copy, which the journal can always give again.
@@ -100,7 +100,7 @@ def _catch_up(job: Job[SessionArgs]) -> None:
 
 
 def _rows_of(meeting: Meeting) -> _Rows:
-    """Return the rows that say which of a meeting's papers are closed to whom."""
+    """Return the rows that say which of a meeting's documents are closed to whom."""
     if not meeting.privacy.veils:
         return _Rows(set(), set())
     numbers = {every_period(meeting): PUBLIC}

@@ -18,7 +18,7 @@ from office.kit.jobs.queue import queue_time
 from office.sessions.documents.operations import Facts, add_document, add_version, issue
 from office.sessions.documents.pipeline.erasure import discard
 from office.sessions.documents.pipeline.queue import start_rendition
-from office.sessions.documents.rules import State
+from office.sessions.documents.rules import Kind, State
 from office.sessions.documents.tables import VersionDetails, documents
 from office.text.official.document import Official
 from office.text.official.files import MAKERS
@@ -65,15 +65,30 @@ def file_version(
 
 
 def file_issued(
-    tx: Change, paper: IssuedPaper, document: int | None = None, reason: str = "", **place: Any
+    tx: Change,
+    paper: IssuedPaper,
+    document: int | None = None,
+    reason: str = "",
+    *,
+    session: int,
+    item: str = "",
+    kind: Kind = Kind.OTHER,
+    body: str = "",
 ) -> tuple[int, int]:
     """File a signed PDF under its title, number and day. Return the document and version ids.
 
-    `place` holds its other `Facts`, such as session and item. With `document`, it becomes a new
-    version of that one.
+    With `document`, it becomes a new version of that one.
     """
     assert paper.pdf is not None  # a paper that the office made is issued with its signed file
-    facts = Facts(title=paper.title, number=paper.notation, day=paper.day, **place)
+    facts = Facts(
+        session=session,
+        title=paper.title,
+        item=item,
+        kind=kind,
+        number=paper.notation,
+        day=paper.day,
+        body=body,
+    )
     name = f"{paper.notation.replace('/', '-')}.pdf"
     rendition = start_rendition(tx.connection, paper.pdf, name, None)
     return file_version(tx, facts, rendition, document, reason, "title", "number", "day")

@@ -2,8 +2,6 @@
 
 People's decisions are logged. Content is not, so that a state secret can simply be deleted. A
 session is stored as its number, and an item or a person as its id in the live record.
-
-A version's `issued_at` is when it was released to its readers.
 """
 
 from datetime import date
@@ -200,7 +198,7 @@ recipients = Table(
     sqlite_autoincrement=True,
 )
 
-# Items whose papers are state secrets: they exist on paper only.
+# Items whose documents are state secrets: they exist on paper only.
 paper_items = Table(
     "document_paper_item",
     office,
@@ -250,4 +248,4 @@ openings = Table(
     sqlite_autoincrement=True,
 )
 
-citizen_words.exempt(pages, "text", "paragraphs")  # of issued papers and other records
+citizen_words.exempt(pages, "text", "paragraphs")  # of issued documents and other records

@@ -70,7 +70,7 @@ def find_texts(
 def dossiers_of(meeting: Meeting, item: str) -> list[str]:
     """Return an item's id, followed by those of other items that present the same draft."""
     wanted = meeting.items[item]
-    if plain(wanted.title).endswith("nghi quyet") and not wanted.resolution:  # it names no subject
+    if plain(wanted.title).endswith("nghi quyet") and not wanted.resolution:  # it names no topic
         return [item]
     others = (
         entry.id
@@ -104,7 +104,7 @@ def _versions_voted_on(
             named = [
                 version
                 for version in drafts
-                if plain(vote.title).endswith(_draft_subject(version.title))
+                if plain(vote.title).endswith(_draft_topic(version.title))
             ]
             return (named or drafts) + [
                 version for version in in_dossier if version.kind == Kind.ANNEX
@@ -112,7 +112,7 @@ def _versions_voted_on(
     return []
 
 
-def _draft_subject(title: str) -> str:
+def _draft_topic(title: str) -> str:
     return plain(title).removeprefix("du thao ")
 
 

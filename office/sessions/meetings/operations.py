@@ -1,8 +1,4 @@
-"""Creates a body's meeting, and changes it until it opens. Callers check the organizer's rights.
-
-A draft is what the organizer chooses; the plan is the whole meeting made from it, with members and
-rules.
-"""
+"""Creates a body's meeting, and changes it until it opens. Callers check the organizer's rights."""
 
 import secrets
 from datetime import date, datetime, timedelta

@@ -1,7 +1,4 @@
-"""The bodies that can meet on a day, with their members and rules.
-
-A body is a unit whose members meet, or a team that another package supplies.
-"""
+"""The bodies that can meet on a day, with their members and rules."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence

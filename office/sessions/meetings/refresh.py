@@ -1,7 +1,7 @@
 """Keeps the members and rules of unopened meetings equal to those of their day.
 
 A body's meeting takes its members from the posts held on its day. A session of the council takes
-its delegates from the roster, the dated register of delegates.
+its delegates from the roster.
 """
 
 import logging

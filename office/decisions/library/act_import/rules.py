@@ -22,4 +22,4 @@ SERVER_ERRORS = (
 
 def unpack(settings: Settings, whole: Piece) -> Iterator[Piece]:
     """Yield the files of an archive, or the file itself if it is no archive."""
-    return Unpacker(settings, whole.size, MAX_FILES).pieces(whole)
+    return Unpacker(settings, whole.size, MAX_FILES).unpack(whole)

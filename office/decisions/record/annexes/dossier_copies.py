@@ -57,6 +57,7 @@ def _document(tx: Change, paper: OutgoingPaper) -> int:
     filed = select(documents.c.id).filter_by(id=existing.document if existing else None)
     document = tx.connection.scalar(filed)
     reason = text("vi", "annexes.extract_newer")
+    assert paper.session is not None  # an extract is of one session's decision
     document, _ = file_issued(tx, paper, document, reason, session=paper.session, item=item)
     tx.connection.execute(extracts.delete().filter_by(**identity))
     tx.connection.execute(extracts.insert().values(document=document, digest=paper.pdf, **identity))

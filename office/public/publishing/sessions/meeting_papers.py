@@ -62,7 +62,7 @@ def file_paper(request: PageRequest) -> Response:
         for paper in issued_papers(tx.connection, context.number):
             if paper.id == wanted and not paper.copy:
                 # It belongs to no item, so that it can be published without any.
-                _, version = file_issued(tx, paper, session=paper.session, body=paper.body)
+                _, version = file_issued(tx, paper, session=context.number, body=paper.body)
                 enqueue(tx.connection, SHARE_PAPER, ShareArgs(paper.id, version))
     return request.redirect(page_of(context.number))
 

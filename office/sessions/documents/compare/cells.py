@@ -1,7 +1,6 @@
 """Finds the row and the column of each changed cell of a table.
 
-Tables are read from where the words are printed, so a PDF and a Word file are treated alike. A
-table's head is its rows of column titles.
+Tables are read from where the words are printed, so a PDF and a Word file are treated alike.
 """
 
 import re
@@ -41,16 +40,16 @@ class _Content(NamedTuple):
 
 
 def with_cells(
-    lines: Sequence[ClauseDiff], old: Words, old_pages: Pages, new: Words, new_pages: Pages
+    diffs: Sequence[ClauseDiff], old: Words, old_pages: Pages, new: Words, new_pages: Pages
 ) -> list[ClauseDiff]:
     was, now = _Side(old, old_pages), _Side(new, new_pages)
     results = []
-    for line in lines:
-        before, lost_text = was.read([] if line.fate is Fate.MOVED else line.before)
-        after, gained_text = now.read(line.after)
+    for diff in diffs:
+        before, lost_text = was.read([] if diff.fate is Fate.MOVED else diff.before)
+        after, gained_text = now.read(diff.after)
         cells = list(_changes(before, after))
         only_cells = not (lost_text or gained_text)
-        results.append(replace(line, cells=cells, only_cells=only_cells) if cells else line)
+        results.append(replace(diff, cells=cells, only_cells=only_cells) if cells else diff)
     return results
 
 
@@ -58,13 +57,13 @@ class _Side:
     def __init__(self, words: Words, pages: Pages) -> None:
         self._finder, self._cells = WordFinder(words), _cells_by_word(pages)
 
-    def read(self, pieces: Sequence[Piece]) -> tuple[list[_Content], bool]:
-        if not (self._cells and pieces):
-            return [], any(differs for _, differs in pieces)
-        marked, offset = set(self._finder.marked(pieces)), self._finder.start
+    def read(self, fragments: Sequence[Piece]) -> tuple[list[_Content], bool]:
+        if not (self._cells and fragments):
+            return [], any(differs for _, differs in fragments)
+        marked, offset = set(self._finder.marked(fragments)), self._finder.start
         texts: dict[Cell | None, list[str]] = {}
         differing: set[Cell | None] = set()
-        for text in "".join(text for text, _ in pieces).split():
+        for text in "".join(text for text, _ in fragments).split():
             offset += len(text)
             word = self._finder.word_before(offset)
             cell = self._cells.get((word.page, word.index))

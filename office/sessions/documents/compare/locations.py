@@ -28,12 +28,12 @@ class WordFinder:
         )
         self.start = self.end = 0
 
-    def marked(self, pieces: Sequence[Piece]) -> Words:
-        self.start = self.end = self._letters.index(_letters(pieces), self.end)
+    def marked(self, fragments: Sequence[Piece]) -> Words:
+        self.start = self.end = self._letters.index(_letters(fragments), self.end)
         tokens: Words = []
-        for piece in pieces:
-            begin, self.end = self.end, self.end + len(_letters([piece]))
-            if piece[1]:
+        for fragment in fragments:
+            begin, self.end = self.end, self.end + len(_letters([fragment]))
+            if fragment[1]:
                 tokens += self._words[self._index(begin) : self._index(self.end - 1) + 1]
         return list(dict.fromkeys(tokens))
 
@@ -44,29 +44,29 @@ class WordFinder:
         return bisect_right(self._starts, offset) - 1
 
 
-def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[ChangeLocation]:
+def locate_changes(diffs: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[ChangeLocation]:
     """Yield the boxes to highlight for each changed clause, and the old words that are gone.
 
     A pure removal gets a box without width, at the spot where the words stood.
     """
     was, now = WordFinder(old), WordFinder(new)
-    for line in lines:
-        moved = line.fate is Fate.MOVED
-        gone = [] if moved else was.marked(line.before)
-        added = now.marked([(text, differs or moved) for text, differs in line.after])
-        if not line.counts:
+    for diff in diffs:
+        moved = diff.fate is Fate.MOVED
+        gone = [] if moved else was.marked(diff.before)
+        added = now.marked([(text, differs or moved) for text, differs in diff.after])
+        if not diff.counts:
             continue
         boxes = _boxes(added)
         if not boxes:
-            kept = _letters(list(takewhile(lambda piece: not piece[1], line.before)))
+            kept = _letters(list(takewhile(lambda fragment: not fragment[1], diff.before)))
             last = now.word_before(now.start + len(kept))
             boxes = [(last.page, last.right, last.top, 0, last.bottom - last.top)]
         quoted = [(token.page, token.index) for token in gone if token.index != UNPRINTED]
-        yield ChangeLocation(line.fate, boxes, quoted[:MOST_QUOTED])
+        yield ChangeLocation(diff.fate, boxes, quoted[:MOST_QUOTED])
 
 
-def _letters(pieces: Sequence[Piece]) -> str:
-    return "".join("".join(text for text, _ in pieces).split())
+def _letters(fragments: Sequence[Piece]) -> str:
+    return "".join("".join(text for text, _ in fragments).split())
 
 
 def _boxes(words: Words) -> list[tuple[int, int, int, int, int]]:

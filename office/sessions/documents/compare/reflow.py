@@ -1,6 +1,6 @@
 """Takes the layout out of two versions, so that the same words make the same paragraphs.
 
-A narrow table cell may cut a word into pieces on several lines. An anchor is a run of words that
+A narrow table cell may cut a word into fragments on several lines. An anchor is a run of words that
 occurs exactly once in each version, and so surely matches.
 """
 
@@ -71,7 +71,7 @@ def break_alike(old: Words, new: Words) -> set[Token]:
     """Make both versions begin their paragraphs at the same words, by changing `starts`.
 
     A break that only one has is dropped, unless a numbered clause begins there. Return the second
-    and later pieces of cut words, which belong to the word before them.
+    and later fragments of cut words, which belong to the word before them.
     """
     glued: set[Token] = set()
     ends = 0, 0
@@ -87,7 +87,7 @@ def break_alike(old: Words, new: Words) -> set[Token]:
 def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
     """Yield `(a, b, c, d)` wherever `old[a:b]` and `new[c:d]` stand for the same word.
 
-    A range is longer than one only if the word is cut into pieces.
+    A range is longer than one only if the word is cut into fragments.
     """
     was, now = ([word.text for word in side] for side in (old, new))
     for (a, c), (b, d) in pairwise([(0, 0), *_anchors(was, now), (len(was), len(now))]):
@@ -111,8 +111,8 @@ def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[i
 def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
     """Pair the first words of two short ranges that differ but have equally many words.
 
-    Return the number of pieces of that word in each version, or None if the ranges are too long or
-    unequal.
+    Return the number of fragments of that word in each version, or None if the ranges are too long
+    or unequal.
     """
     if max(len(was), len(now)) > MOST_REPLACED:
         return None
@@ -128,7 +128,7 @@ def _sizes(words: Words, within: range) -> Iterator[int]:
 
 
 def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
-    """Return the number of pieces of the first word in each range, or None if the words differ."""
+    """Return the number of fragments of each range's first word, or None if the words differ."""
     if old[was[0]].text == new[now[0]].text:
         return 1, 1
     new_sizes = dict(_mended(new, now))
@@ -138,9 +138,9 @@ def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int
 
 
 def _mended(words: Words, within: range) -> Iterator[tuple[str, int]]:
-    """Yield the first word, then each longer word that pieces on the next lines form with it.
+    """Yield the first word, then each longer word that fragments on the next lines form with it.
 
-    Each comes with its number of pieces.
+    Each comes with its number of fragments.
     """
     text = words[within[0]].text
     yield text, 1

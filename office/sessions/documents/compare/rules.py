@@ -140,7 +140,7 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
 
 
 def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
-    """Return both texts in pieces, each marked if the other text lacks it."""
+    """Return both texts in fragments, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
     steps = matched_stretches(old, new)
@@ -172,9 +172,10 @@ def matched_stretches(old: str, new: str) -> list[tuple[str, str, bool]]:
     ]
 
 
-def _tidied(pieces: list[Piece]) -> list[Piece]:
+def _tidied(fragments: list[Piece]) -> list[Piece]:
     """Leave the space before a marked stretch unmarked, and drop what is empty."""
     parts = (
-        ((text[: -len(text.lstrip())], False), (text.lstrip(), marked)) for text, marked in pieces
+        ((text[: -len(text.lstrip())], False), (text.lstrip(), marked))
+        for text, marked in fragments
     )
-    return [piece for both in parts for piece in both if piece[0]]
+    return [fragment for both in parts for fragment in both if fragment[0]]

@@ -72,8 +72,8 @@ def load_source(office: Engine, settings: Settings, rendition: int) -> Source:
 
 def compare_sources(old: Source, new: Source) -> tuple[list[ClauseDiff], bool]:
     was, now, from_pages = _read(old, new)
-    lines = compare(was.clauses, now.clauses)
-    return with_cells(lines, was.words, old.pages, now.words, new.pages), from_pages
+    diffs = compare(was.clauses, now.clauses)
+    return with_cells(diffs, was.words, old.pages, now.words, new.pages), from_pages
 
 
 def lines_of(old: Pages, new: Pages) -> list[ClauseDiff]:
@@ -87,8 +87,8 @@ def encoded_lines(old: Pages, new: Pages) -> bytes:
 
 def changes_between(old: Source, new: Source) -> list[ChangeLocation]:
     was, now, _ = _read(old, new)
-    lines = compare(was.clauses, now.clauses)
-    return list(locate_changes(lines, was.words, now.words)) if now.words else []
+    diffs = compare(was.clauses, now.clauses)
+    return list(locate_changes(diffs, was.words, now.words)) if now.words else []
 
 
 def _read(old: Source, new: Source) -> tuple[VersionText, VersionText, bool]:

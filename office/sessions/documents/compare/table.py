@@ -27,30 +27,30 @@ def label(language: str, clause: Clause) -> str:
     return capfirst(content)
 
 
-def describe_fate(language: str, line: ClauseDiff) -> str:
-    content = text(language, f"compare.fate_{line.fate}")
-    if line.old and line.new and line.old.place != line.new.place:
-        return text(language, "compare.was", fate=content, place=label(language, line.old))
+def describe_fate(language: str, diff: ClauseDiff) -> str:
+    content = text(language, f"compare.fate_{diff.fate}")
+    if diff.old and diff.new and diff.old.place != diff.new.place:
+        return text(language, "compare.was", fate=content, place=label(language, diff.old))
     return content
 
 
-def name_cells(language: str, line: ClauseDiff) -> list[str]:
+def name_cells(language: str, diff: ClauseDiff) -> list[str]:
     """Return the row and column of a clause's changed cells: `Dòng “Mầm non”, cột “Phường”`."""
     names = [
         text(language, "compare.cell", row=cell.row, column=cell.column)
         if cell.column
         else text(language, "compare.row", row=cell.row)
-        for cell in line.cells
+        for cell in diff.cells
     ]
     names = list(dict.fromkeys(names))
     return [*names[:MOST_CELLS], "…"] if names[MOST_CELLS:] else names
 
 
 def stretches(
-    lines: Sequence[ClauseDiff], answered: Container[str]
+    diffs: Sequence[ClauseDiff], answered: Container[str]
 ) -> list[tuple[bool, list[ClauseDiff]]]:
-    """Group the lines into runs, each with whether it can be folded: unchanged and unanswered."""
-    runs = groupby(lines, lambda line: line.fate is Fate.SAME and line.key not in answered)
+    """Group the clauses into runs, each with whether it can be folded: unchanged and unanswered."""
+    runs = groupby(diffs, lambda diff: diff.fate is Fate.SAME and diff.key not in answered)
     return [(folded, list(run)) for folded, run in runs]
 
 
@@ -58,7 +58,7 @@ def as_table(
     language: str,
     title: str,
     numbers: tuple[int, int],
-    lines: Sequence[ClauseDiff],
+    diffs: Sequence[ClauseDiff],
     answers: Mapping[str, str],
 ) -> bytes:
     """Return a DOCX table of the clauses that changed or were answered.
@@ -69,14 +69,14 @@ def as_table(
 
     drafts = [text(language, "compare.draft", number=number) for number in numbers]
     headings = [text(language, "compare.place"), *drafts, text(language, "compare.response")]
-    shown = (line for folded, run in stretches(lines, answers) if not folded for line in run)
-    rows = [[*_cells(language, line), answers.get(line.key, "")] for line in shown]
+    shown = (diff for folded, run in stretches(diffs, answers) if not folded for diff in run)
+    rows = [[*_cells(language, diff), answers.get(diff.key, "")] for diff in shown]
     return as_docx(Export(text(language, "compare.table"), title, headings, rows))
 
 
-def _cells(language: str, line: ClauseDiff) -> list[str | MarkedText]:
+def _cells(language: str, diff: ClauseDiff) -> list[str | MarkedText]:
     from office.kit.export import MarkedText
 
-    places = (label(language, clause) for clause in (line.new, line.old) if clause)
-    place = "\n".join([next(places), *name_cells(language, line), describe_fate(language, line)])
-    return [place, MarkedText(line.before, struck=True), MarkedText(line.after, struck=False)]
+    places = (label(language, clause) for clause in (diff.new, diff.old) if clause)
+    place = "\n".join([next(places), *name_cells(language, diff), describe_fate(language, diff)])
+    return [place, MarkedText(diff.before, struck=True), MarkedText(diff.after, struck=False)]

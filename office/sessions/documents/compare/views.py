@@ -5,7 +5,6 @@ partly taken up, or declined with an explanation.
 """
 
 from functools import partial
-from typing import Any
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -47,7 +46,7 @@ class VersionComparison(Struct, frozen=True):
     new: VersionDetails
     old: VersionDetails
     earlier: list[VersionDetails]
-    lines: list[ClauseDiff]
+    diffs: list[ClauseDiff]
     from_pages: bool
     answers: dict[str, tuple[str, str]]  # verdict and text, by `ClauseDiff.key`
 
@@ -60,16 +59,16 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "name_cells": partial(name_cells, language),
     }
     form = {"verdicts": VERDICTS, "longest": LONGEST, "typed": request.form, "refusal": refusal}
-    runs = stretches(comparison.lines, {*comparison.answers, request.form.get("line", "")})
-    count = sum(line.counts for line in comparison.lines)
+    runs = stretches(comparison.diffs, {*comparison.answers, request.form.get("line", "")})
+    count = sum(diff.counts for diff in comparison.diffs)
     shown = {
         "found": comparison,
         "runs": runs,
         "count": count,
-        "unread": [line.new for line in comparison.lines if line.new and GAP.search(line.new.text)],
+        "unread": [diff.new for diff in comparison.diffs if diff.new and GAP.search(diff.new.text)],
         "back": _address(comparison),
     }
-    keys = {line.key for line in comparison.lines}
+    keys = {diff.key for diff in comparison.diffs}
     shown["unplaced"] = [
         answer for key, answer in comparison.answers.items() if key not in keys and answer[1]
     ]
@@ -80,10 +79,10 @@ def respond(request: PageRequest) -> Response:
     """Save the office's response to one clause. An empty one is removed."""
     comparison, key = _load_comparison(request), request.form.get("line", "")
     answer = request.form.get("verdict", ""), request.form.get("text", "").strip()
-    if answer[0] not in VERDICTS or all(line.key != key for line in comparison.lines):
+    if answer[0] not in VERDICTS or all(diff.key != key for diff in comparison.diffs):
         raise UserError("doors.form_expired")
     try:
-        _save_response(request, {"version": comparison.new.id, "line": key}, answer)
+        _save_response(request, comparison.new.id, key, answer)
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{_address(comparison)}#line-{key}")
@@ -96,18 +95,20 @@ def table(request: PageRequest) -> Response:
         for key, (verdict, words) in comparison.answers.items()
     }
     numbers = comparison.old.number, comparison.new.number
-    result = make_file(as_table, language, comparison.new.title, numbers, comparison.lines, answers)
+    result = make_file(as_table, language, comparison.new.title, numbers, comparison.diffs, answers)
     return download(
         request, result, f"{text(language, 'compare.table')} {comparison.new.title}.docx"
     )
 
 
-def _save_response(request: PageRequest, key: dict[str, Any], answer: tuple[str, str]) -> None:
+def _save_response(request: PageRequest, version: int, key: str, answer: tuple[str, str]) -> None:
     verdict, words = answer
     if len(words) > LONGEST:
         raise UserError("compare.too_long", most=LONGEST)
     with change(request.site.office, request.acting_user, request.now) as tx:
-        existing = tx.connection.execute(select(responses).filter_by(**key)).first()
+        existing = tx.connection.execute(
+            select(responses).filter_by(version=version, line=key)
+        ).first()
         kept = (existing.verdict, existing.text) if existing else None
         if kept != answer and request.form.get("seen") != fingerprint_of(kept):
             raise UserError("compare.answered_meanwhile")
@@ -116,7 +117,7 @@ def _save_response(request: PageRequest, key: dict[str, Any], answer: tuple[str,
         elif existing:
             tx.delete(responses, existing.id)
         elif words:
-            tx.insert(responses, **key, verdict=verdict, text=words)
+            tx.insert(responses, version=version, line=key, verdict=verdict, text=words)
 
 
 def _load_comparison(request: PageRequest) -> VersionComparison:
@@ -137,8 +138,8 @@ def _load_comparison(request: PageRequest) -> VersionComparison:
     is_ready = {old.rendition_state, new.rendition_state} == {"ready"}
     if not (is_ready and any(was.pages) and any(now.pages)):
         raise UserError("compare.no_text")
-    lines, from_pages = apart(tuple[list[ClauseDiff], bool], compare_sources, was, now)
-    return VersionComparison(new, old, earlier, lines, from_pages, answers)
+    diffs, from_pages = apart(tuple[list[ClauseDiff], bool], compare_sources, was, now)
+    return VersionComparison(new, old, earlier, diffs, from_pages, answers)
 
 
 def _address(comparison: VersionComparison) -> str:

@@ -63,9 +63,9 @@ def reach_of(
 
 def before_votes(meeting: Meeting, folders: Iterable[Folder]) -> list[DossierVersion]:
     firsts = (
-        next((paper.issued for paper in folder.papers if paper.issued), None)
+        next((document.issued for document in folder.documents if document.issued), None)
         for folder in folders
-        if folder.papers and awaits_vote(meeting, folder)
+        if folder.documents and awaits_vote(meeting, folder)
     )
     return [version for version in firsts if version]
 

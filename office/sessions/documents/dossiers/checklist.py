@@ -21,9 +21,9 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     if not context.roles & KEEPERS:
         return
     folders = [folder for folder in folders_of(request.db, request, context) if not folder.stray]
-    papers = [paper for paper in papers_in(folders) if paper.is_living]
-    issued, partly = sum(paper.is_sent for paper in papers), len(partly_sent(papers))
-    waiting = len(papers) - issued - partly
+    documents = [document for document in papers_in(folders) if document.is_living]
+    issued, partly = sum(document.is_sent for document in documents), len(partly_sent(documents))
+    waiting = len(documents) - issued - partly
     missing = sum(folder.missing is not None for folder in folders)
     counts = {"issued": issued, "partial": partly, "waiting": waiting, "missing": missing}
     parts = (t(f"dossiers.step_{name}", count=count) for name, count in counts.items() if count)

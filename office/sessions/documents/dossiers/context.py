@@ -64,14 +64,14 @@ def places_in(language: str, folders: Iterable[Folder], own: str = "") -> dict[s
 
 
 def next_step_context(
-    roles: frozenset[Role], papers: Collection[FiledDocument]
+    roles: frozenset[Role], documents: Collection[FiledDocument]
 ) -> dict[str, object]:
-    statuses = {paper.latest.id: paper.standing for paper in papers}
+    statuses = {document.latest.id: document.standing for document in documents}
     unsent = [id for id, status in statuses.items() if status in UNSENT]
     return {
         "step": next_act(roles, statuses),
         "unsent": unsent if may(roles, Act.ISSUE) else [],
-        "partial": partly_sent(papers) if may(roles, Act.ISSUE) else [],
+        "partial": partly_sent(documents) if may(roles, Act.ISSUE) else [],
         "submitted": list(statuses.values()).count(VersionStatus.SUBMITTED),
     }
 

@@ -38,13 +38,13 @@ def show_dossier(
     request: PageRequest, context: SessionContext, item: str, name: str = "dossier", **more: Any
 ) -> Response:
     folder = folder_of(request.db, request, context, item)
-    rows = [version for paper in folder.papers for version in paper.versions]
+    rows = [version for document in folder.documents for version in document.versions]
     sent = [version for version in rows if version.issued_at]
     values = {
         "folder": folder,
         "reach": reach_of(request.db, context.meeting, sent),
         "changes": changes_of(request.db, [version.id for version in rows]),
-        "story": document_history(request.db, folder.papers),
+        "story": document_history(request.db, folder.documents),
         "kept": _count_stored(request.db, context.number, item)
         if folder.withheld == "paper"
         else 0,
@@ -53,7 +53,7 @@ def show_dossier(
         "life": timeline_of(context.meeting, folder),
         "names": accounts.names(request.site.auth),
     }
-    step = next_step_context(context.roles, folder.papers)
+    step = next_step_context(context.roles, folder.documents)
     return render_page(
         request, name, context.roles, held=context, **values, **about, **step, **more
     )
@@ -65,12 +65,12 @@ def get_version(
     """Return the version in the address with its document, or raise NotFound."""
     wanted = parse_id(request.path["version"])
     document = select(versions.c.document).filter_by(id=wanted).correlate(None).scalar_subquery()
-    for paper in papers_where(
+    for filed in papers_where(
         connection, in_session(request, context) & (documents.c.id == document)
     ):
-        for version in paper.versions:
+        for version in filed.versions:
             if version.id == wanted:
-                return paper, version
+                return filed, version
     raise NotFound
 
 

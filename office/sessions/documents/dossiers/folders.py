@@ -37,7 +37,7 @@ from office.sessions.documents.dossiers.rules import (
     VersionStatus,
     compute_status,
     is_for_voters,
-    missing_paper,
+    missing_document,
 )
 from office.sessions.documents.dossiers.tables import returns
 from office.sessions.documents.rules import Kind, State
@@ -65,7 +65,7 @@ class FiledDocument(Struct, frozen=True):
     """A document with the versions that the visitor may see, the newest last."""
 
     versions: list[DossierVersion]
-    # Only a paper in a `Folder` has these two.
+    # Only a document in a `Folder` has these two.
     for_voters: bool = False  # every delegate still needs it
     left_out: int = 0  # how many of them it is not addressed to
 
@@ -103,7 +103,7 @@ class Folder(Struct, frozen=True, kw_only=True):
     id: str
     item: Item | None
     number: int  # on the agenda, or 0
-    papers: list[FiledDocument]
+    documents: list[FiledDocument]
     withheld: str  # "paper" for a state secret, "closed" for closed business
     missing: Kind | None
 
@@ -153,8 +153,8 @@ def count_by_status(
 
 def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[FiledDocument]:
     by_document = groupby(versions_where(connection, condition), lambda row: row.document)
-    papers = [FiledDocument([*group]) for _, group in by_document]
-    return sorted(papers, key=lambda paper: list(Kind).index(Kind(paper.latest.kind)))
+    filed = [FiledDocument([*group]) for _, group in by_document]
+    return sorted(filed, key=lambda document: list(Kind).index(Kind(document.latest.kind)))
 
 
 def recipients_by_document(
@@ -192,10 +192,10 @@ def folders_of(
     """Return a session's folders: the general one, the agenda's, then those of dropped items."""
     meeting, reader, filed = context.meeting, reader_of(request), defaultdict(list)
     known = known_meeting(request, context.number, meeting).items
-    papers = papers_where(connection, in_session(request, context))
-    named = recipients_by_document(connection, (paper.latest for paper in papers))
-    for paper in papers:
-        filed[paper.latest.item].append(paper)
+    listed = papers_where(connection, in_session(request, context))
+    named = recipients_by_document(connection, (document.latest for document in listed))
+    for document in listed:
+        filed[document.latest.item].append(document)
     closed = reader.closed_in(context.number)
     withheld = dict.fromkeys((*closed.on_paper, *closed.items), "closed")
     secret = connection.scalars(select(paper_items.c.item).filter_by(session=context.number))
@@ -208,7 +208,7 @@ def folders_of(
             id=id,
             item=known.get(id),
             number=numbers.get(id, 0),
-            papers=filed[id],
+            documents=filed[id],
             withheld=withheld.get(id, ""),
             missing=_missing_kind(meeting, id, filed[id]) if id in checked_for_missing else None,
         )
@@ -222,7 +222,7 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
 
     It is unchanged once its item has been voted on or heard, or the session has closed.
     """
-    if not folder.papers or folder.stray or meeting.session.stage is Stage.CLOSED:
+    if not folder.documents or folder.stray or meeting.session.stage is Stage.CLOSED:
         return folder
     item, voted_on = folder.item, is_voted_on(meeting, folder)
     is_heard = item is not None and item.stage is ItemStage.FINISHED
@@ -230,14 +230,14 @@ def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -
     if is_dealt_with:
         return folder
 
-    def marked(paper: FiledDocument) -> FiledDocument:
-        latest = paper.latest
+    def marked(document: FiledDocument) -> FiledDocument:
+        latest = document.latest
         if not is_for_voters(latest.kind, item.kind if item else None, voted_on=voted_on):
-            return paper
+            return document
         left_out = 0 if latest.to_all else voters_left_out(meeting, named[latest.document])
-        return replace(paper, for_voters=True, left_out=left_out)
+        return replace(document, for_voters=True, left_out=left_out)
 
-    return replace(folder, papers=[marked(paper) for paper in folder.papers])
+    return replace(folder, documents=[marked(document) for document in folder.documents])
 
 
 def folder_of(
@@ -250,12 +250,12 @@ def folder_of(
 
 
 def papers_in(folders: Iterable[Folder]) -> list[FiledDocument]:
-    return [paper for folder in folders for paper in folder.papers]
+    return [document for folder in folders for document in folder.documents]
 
 
-def partly_sent(papers: Iterable[FiledDocument]) -> list[int]:
-    partial = (paper for paper in papers if paper.standing is VersionStatus.PARTIAL)
-    return [paper.issued.id for paper in partial if paper.issued]
+def partly_sent(filed: Iterable[FiledDocument]) -> list[int]:
+    partial = (document for document in filed if document.standing is VersionStatus.PARTIAL)
+    return [document.issued.id for document in partial if document.issued]
 
 
 def numbers_of(meeting: Meeting) -> dict[str, int]:
@@ -294,7 +294,7 @@ def is_decided(meeting: Meeting, folder: Folder) -> bool:
 
 
 def _has_draft(folder: Folder) -> bool:
-    return any(paper.latest.kind == Kind.DRAFT_RESOLUTION for paper in folder.papers)
+    return any(document.latest.kind == Kind.DRAFT_RESOLUTION for document in folder.documents)
 
 
 def is_voted_on(meeting: Meeting, folder: Folder) -> bool:
@@ -308,10 +308,10 @@ def awaits_vote(meeting: Meeting, folder: Folder) -> bool:
     return is_open and is_voted_on(meeting, folder) and not is_decided(meeting, folder)
 
 
-def _missing_kind(meeting: Meeting, item: str, papers: list[FiledDocument]) -> Kind | None:
+def _missing_kind(meeting: Meeting, item: str, listed: list[FiledDocument]) -> Kind | None:
     if item in headings(meeting.items):
         return None
     kind = meeting.items[item].kind
     drafted = progress(meeting).purposes.get(item) is Purpose.DRAFT
-    filed = [paper.latest.kind for paper in papers if paper.is_living]
-    return missing_paper(kind, filed, resolves=drafted or kind is ItemKind.DRAFT_RESOLUTION)
+    filed = [document.latest.kind for document in listed if document.is_living]
+    return missing_document(kind, filed, resolves=drafted or kind is ItemKind.DRAFT_RESOLUTION)

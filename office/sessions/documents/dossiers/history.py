@@ -28,16 +28,14 @@ class DocumentEvent(NamedTuple):
     edits: tuple[tuple[str, object, object], ...] = ()  # a fact, before and after
 
 
-def document_history(
-    connection: Connection, papers: Iterable[FiledDocument]
-) -> list[DocumentEvent]:
+def document_history(connection: Connection, filed: Iterable[FiledDocument]) -> list[DocumentEvent]:
     events: list[DocumentEvent] = []
-    for paper in papers:
+    for document in filed:
         events += [
-            *_document_events(connection, paper.latest),
-            *_recipient_events(connection, paper.latest),
+            *_document_events(connection, document.latest),
+            *_recipient_events(connection, document.latest),
         ]
-        for version in paper.versions:
+        for version in document.versions:
             events += [
                 *_state_events(connection, version),
                 *_returns_and_reminders(connection, version),

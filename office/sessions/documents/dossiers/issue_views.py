@@ -57,10 +57,12 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     issuable = _issuable(request.db, request, context)
     named = recipients_by_document(request.db, issuable)
     circles = _circles(request.db, request, context.meeting)
-    papers = papers_in(folders_of(request.db, request, context))
+    filed = papers_in(folders_of(request.db, request, context))
     chosen = {version.document for version in issuable}
-    needed = [paper for paper in papers if paper.for_voters and paper.latest.document in chosen]
-    left_out = max((paper.left_out for paper in needed), default=0)
+    needed = [
+        document for document in filed if document.for_voters and document.latest.document in chosen
+    ]
+    left_out = max((document.left_out for document in needed), default=0)
     current = _current_values(issuable, named)
     proposed = dict(current)
     if "widen" in request.query:
@@ -168,14 +170,14 @@ def _current_values(
     }
 
 
-def _widened_values(meeting: Meeting, papers: list[FiledDocument]) -> dict[str, Collection[str]]:
+def _widened_values(meeting: Meeting, filed: list[FiledDocument]) -> dict[str, Collection[str]]:
     """Return form values that propose everybody as recipients.
 
     If a document went to most delegates by name, it was kept from guests, so only all delegates are
     proposed.
     """
     half = sum(person.mandate for person in meeting.people.values()) / 2
-    if any(not paper.latest.to_all and paper.left_out < half for paper in papers):
+    if any(not document.latest.to_all and document.left_out < half for document in filed):
         return {"to": ["named"], "circle": [DELEGATES]}
     return {"to": ["all"]}
 

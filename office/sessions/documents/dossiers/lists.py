@@ -28,7 +28,7 @@ BY_STANDING = {
 def index(request: PageRequest) -> Response:
     context = get_session(request)
     folders = folders_of(request.db, request, context)
-    issued = [paper.issued for paper in papers_in(folders) if paper.issued]
+    issued = [document.issued for document in papers_in(folders) if document.issued]
     reach = reach_of(request.db, context.meeting, issued)
     unopened = {
         row.document for row in before_votes(context.meeting, folders) if reach[row.id].unopened
@@ -46,7 +46,7 @@ def index(request: PageRequest) -> Response:
     rest = [folder for folder in folders if folder.number and folder.id not in listed]
     rows = {"folders": shown, "rest": rest, "reach": reach, "rows": len(papers_in(shown))}
     on_agenda = papers_in(folder for folder in folders if folder.number)
-    rows["has_issued"] = any(paper.issued for paper in on_agenda)
+    rows["has_issued"] = any(document.issued for document in on_agenda)
     step = next_step_context(
         context.roles, papers_in(folder for folder in shown if not folder.stray)
     )
@@ -55,26 +55,28 @@ def index(request: PageRequest) -> Response:
 
 def _views(folders: list[Folder], unopened: Collection[int]) -> dict[str, list[Folder]]:
     return {
-        "": [folder for folder in folders if folder.papers or folder.missing or folder.withheld],
-        "missing": [replace(folder, papers=[]) for folder in folders if folder.missing],
+        "": [folder for folder in folders if folder.documents or folder.missing or folder.withheld],
+        "missing": [replace(folder, documents=[]) for folder in folders if folder.missing],
         **{
             name: [*_filter_folders(folders, _has_status(among))]
             for name, among in BY_STANDING.items()
         },
-        "unopened": [*_filter_folders(folders, lambda _, paper: paper.latest.document in unopened)],
+        "unopened": [
+            *_filter_folders(folders, lambda _, document: document.latest.document in unopened)
+        ],
         "stray": [*_filter_folders(folders, lambda folder, _: folder.stray)],
     }
 
 
 def _has_status(among: Collection[VersionStatus]) -> DocumentFilter:
-    return lambda _, paper: paper.standing in among
+    return lambda _, document: document.standing in among
 
 
 def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
     query = parse(raw_value)
 
-    def fits(folder: Folder, paper: FiledDocument) -> bool:
-        row, item = paper.latest, folder.item.title if folder.item else ""
+    def fits(folder: Folder, document: FiledDocument) -> bool:
+        row, item = document.latest, folder.item.title if folder.item else ""
         words = " ".join((row.title, row.document_number, row.body, row.name, item))
         return kind in ("", row.kind) and (not raw_value or query.matches(terms_of("", words)))
 
@@ -83,5 +85,5 @@ def _search(folders: list[Folder], raw_value: str, kind: str) -> list[Folder]:
 
 def _filter_folders(folders: list[Folder], test: DocumentFilter) -> Iterator[Folder]:
     for folder in folders:
-        if papers := [paper for paper in folder.papers if test(folder, paper)]:
-            yield replace(folder, papers=papers)
+        if documents := [document for document in folder.documents if test(folder, document)]:
+            yield replace(folder, documents=documents)

@@ -1,4 +1,4 @@
-"""The URLs of the pages about a session's documents. A dossier is one agenda item's page."""
+"""The URLs of the pages about a session's documents."""
 
 from collections.abc import Iterable
 from urllib.parse import quote, urlencode

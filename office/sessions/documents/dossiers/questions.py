@@ -42,10 +42,10 @@ class Confirmation(NamedTuple):
 
     def ask(self, request: PageRequest, refusal: UserError | None = None) -> Response:
         context = get_session(request)
-        paper, version = self._require_state(*get_version(request.db, request, context))
+        document, version = self._require_state(*get_version(request.db, request, context))
         typed = {"typed": request.form, "longest": MAX_REASON_LENGTH, "refusal": refusal}
         return show_dossier(
-            request, context, version.item, self.name, about=paper, version=version, **typed
+            request, context, version.item, self.name, about=document, version=version, **typed
         )
 
     def answer(self, request: PageRequest) -> Response:
@@ -53,8 +53,8 @@ class Confirmation(NamedTuple):
         context = get_session(request)
 
         def work(tx: Change) -> list[str]:
-            paper, version = self._require_state(*get_version(tx.connection, request, context))
-            return [version.item, *self.do(tx, request, paper, version)]
+            document, version = self._require_state(*get_version(tx.connection, request, context))
+            return [version.item, *self.do(tx, request, document, version)]
 
         try:
             item, *unused = run_idempotent(request, work) or [""]
@@ -67,11 +67,11 @@ class Confirmation(NamedTuple):
         return request.redirect(paths.after(back, self.name))
 
     def _require_state(
-        self, paper: FiledDocument, version: DossierVersion
+        self, document: FiledDocument, version: DossierVersion
     ) -> tuple[FiledDocument, DossierVersion]:
         if version.state not in self.states:
             raise UserError("documents.wrong_step")
-        return paper, version
+        return document, version
 
 
 def _return(
@@ -82,7 +82,7 @@ def _return(
     move(tx, version.id, State.DRAFT)
     tx.insert(returns, version=version.id, reason=reason)
     if version.author != tx.by.actor:
-        # Without title or reason: a notice is mailed, and the paper may be for a closed sitting.
+        # Without title or reason: a notice is mailed, and the document may be for a closed sitting.
         link = paths.item_path(version.session, version.item)
         for person in owner_or_clerks(tx, version.author):
             notify(tx.connection, person, "dossiers.returned_notice", tx.now, link=link)
@@ -90,15 +90,17 @@ def _return(
 
 
 def _withdraw(
-    tx: Change, request: PageRequest, paper: FiledDocument, version: DossierVersion
+    tx: Change, request: PageRequest, document: FiledDocument, version: DossierVersion
 ) -> list[str]:
-    for other in paper.versions:
+    for other in document.versions:
         if other.id == version.id or ("every" in request.form and other.state == State.ISSUED):
             move(tx, other.id, State.WITHDRAWN, read_remark(request, "reason"))
     return []
 
 
-def _delete(tx: Change, _: PageRequest, paper: FiledDocument, version: DossierVersion) -> list[str]:
+def _delete(
+    tx: Change, _: PageRequest, document: FiledDocument, version: DossierVersion
+) -> list[str]:
     """Delete a draft, and its document if that has no other version. Return the draft's files."""
     for table in (returns, responses):
         for id in tx.connection.scalars(select(table.c.id).filter_by(version=version.id)).all():
@@ -111,7 +113,7 @@ def _delete(tx: Change, _: PageRequest, paper: FiledDocument, version: DossierVe
             address(tx, version.document, None)
             tx.delete(documents, version.document)
     except IntegrityError:
-        raise UserError("parts.in_use", name=paper.latest.title) from None
+        raise UserError("parts.in_use", name=document.latest.title) from None
     return _empty_rendition(tx.connection, version)
 
 

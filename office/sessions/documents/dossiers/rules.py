@@ -1,4 +1,4 @@
-"""Who takes which step, which step comes next, and which paper an item lacks."""
+"""Who takes which step, which step comes next, and which document an item lacks."""
 
 from collections.abc import Collection, Mapping
 from enum import StrEnum, auto
@@ -35,7 +35,7 @@ class NextAct(NamedTuple):
 
 
 UNSENT = (VersionStatus.DRAFT, VersionStatus.SUBMITTED, VersionStatus.APPROVED)
-OWN_PAPER = {
+OWN_KIND = {
     ItemKind.REPORT: Kind.REPORT,
     ItemKind.APPRAISAL_REPORT: Kind.VERIFICATION,
     ItemKind.SUBMISSION: Kind.SUBMISSION,
@@ -59,7 +59,7 @@ def is_for_voters(kind: str, item: ItemKind | None, *, voted_on: bool) -> bool:
     """Return whether every delegate needs a document. Others may be meant for a few people."""
     if kind in (Kind.DRAFT_RESOLUTION, Kind.PROGRAMME):
         return True
-    return kind in _FOR_ALL and (voted_on or item in OWN_PAPER)
+    return kind in _FOR_ALL and (voted_on or item in OWN_KIND)
 
 
 def may(roles: frozenset[Role], action: Act) -> bool:
@@ -81,13 +81,13 @@ def next_act(roles: frozenset[Role], statuses: Mapping[int, VersionStatus]) -> N
     return None
 
 
-def missing_paper(item: ItemKind, filed: Collection[str], *, resolves: bool) -> Kind | None:
-    """Return the kind of paper that an item needs and lacks, or None.
+def missing_document(item: ItemKind, filed: Collection[str], *, resolves: bool) -> Kind | None:
+    """Return the kind of document that an item needs and lacks, or None.
 
     `resolves` says that the item adopts a resolution. Programmes present, verify and adopt a draft
-    under separate items, so no item needs all the papers.
+    under separate items, so no item needs all the documents.
     """
     if resolves:
         has_text = {Kind.DRAFT_RESOLUTION, Kind.RESOLUTION} & {*filed}
         return None if has_text else Kind.DRAFT_RESOLUTION
-    return None if filed else OWN_PAPER.get(item)
+    return None if filed else OWN_KIND.get(item)

@@ -39,11 +39,11 @@ IS_ON_PORTAL: Hook[Callable[[PageRequest, int, str, Collection[int]], bool]] = H
 
 def ask_about_document(request: PageRequest) -> Response:
     context = get_session(request)
-    paper, version = get_version(request.db, request, context)
-    renditions = [other.rendition for other in paper.versions]
+    document, version = get_version(request.db, request, context)
+    renditions = [other.rendition for other in document.versions]
     public = _is_on_portal(request, context, version.item, renditions)
     return show_dossier(
-        request, context, version.item, "secret", about=paper, version=version, on_portal=public
+        request, context, version.item, "secret", about=document, version=version, on_portal=public
     )
 
 

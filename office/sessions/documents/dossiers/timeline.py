@@ -32,41 +32,47 @@ class TimelineStep(NamedTuple):
 
 
 def timeline_of(meeting: Meeting, folder: Folder) -> list[TimelineStep]:
-    if folder.item is None or not folder.number or not folder.papers:
+    if folder.item is None or not folder.number or not folder.documents:
         return []
     heard = TimelineStep(
         "heard", folder.item.stage is ItemStage.FINISHED, day_of(meeting, folder.id)
     )
-    steps = [*_paper_steps(folder, *BEFORE), *_issue_steps(folder)]
+    steps = [*_document_steps(folder, *BEFORE), *_issue_steps(folder)]
     voted_under = voting_item(meeting, folder.id)
     if not is_voted_on(meeting, folder):
-        return [*steps, heard, *_paper_steps(folder, Kind.RESPONSE)]
+        return [*steps, heard, *_document_steps(folder, Kind.RESPONSE)]
     vote = TimelineStep("vote", is_decided(meeting, folder), day_of(meeting, voted_under))
     before = [heard] if voted_under != folder.id else []
-    return [*steps, *before, *_paper_steps(folder, Kind.RESPONSE), vote]
+    return [*steps, *before, *_document_steps(folder, Kind.RESPONSE), vote]
 
 
-def _paper_steps(folder: Folder, *kinds: Kind) -> Iterator[TimelineStep]:
+def _document_steps(folder: Folder, *kinds: Kind) -> Iterator[TimelineStep]:
     for kind in kinds:
-        if latest := [paper.latest for paper in folder.papers if paper.latest.kind == kind]:
+        if latest := [
+            document.latest for document in folder.documents if document.latest.kind == kind
+        ]:
             yield TimelineStep(
                 kind, True, min((version.day for version in latest if version.day), default=None)
             )
 
 
 def _issue_steps(folder: Folder) -> Iterator[TimelineStep]:
-    latest = [paper.latest for paper in folder.papers if paper.latest.state != State.WITHDRAWN]
-    issued_versions = (paper.issued for paper in folder.papers if paper.issued)
+    latest = [
+        document.latest for document in folder.documents if document.latest.state != State.WITHDRAWN
+    ]
+    issued_versions = (document.issued for document in folder.documents if document.issued)
     sent = [version.issued_at for version in issued_versions if version.issued_at is not None]
-    issued = bool(sent) and all(paper.is_sent for paper in folder.papers if paper.is_living)
+    issued = bool(sent) and all(
+        document.is_sent for document in folder.documents if document.is_living
+    )
     yield TimelineStep(
         "approval", all(version.state in (State.APPROVED, State.ISSUED) for version in latest)
     )
-    name = "issue_named" if any(map(_may_have_missed_voters, folder.papers)) else "issue"
+    name = "issue_named" if any(map(_may_have_missed_voters, folder.documents)) else "issue"
     yield TimelineStep(name, issued, localtime(max(sent)).date() if issued else None)
 
 
-def _may_have_missed_voters(paper: FiledDocument) -> bool:
+def _may_have_missed_voters(document: FiledDocument) -> bool:
     """Return whether a draft is for named people, who are no longer compared with the voters."""
-    is_draft = paper.is_living and paper.latest.kind == Kind.DRAFT_RESOLUTION
-    return is_draft and not paper.latest.to_all and not paper.for_voters
+    is_draft = document.is_living and document.latest.kind == Kind.DRAFT_RESOLUTION
+    return is_draft and not document.latest.to_all and not document.for_voters

@@ -35,7 +35,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     version = _get_issued_version(request.db, request, context)
     folder = folder_of(request.db, request, context, version.item)
-    issued = [paper.issued for paper in folder.papers if paper.issued]
+    issued = [document.issued for document in folder.documents if document.issued]
     waiting = _yet_to_open(request.db, context, version)
     values = {
         "groups": by_group(context.meeting, audience_of(request.db, context.meeting, version)),

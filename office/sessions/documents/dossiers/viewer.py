@@ -50,9 +50,9 @@ def read(request: PageRequest) -> Response:
     number = max(1, min(wanted, version.pages))
     page = find_page(request.db, version.rendition, number)
     tiles = tile_grids(request.db, version.rendition).get(number)
-    paper = _get_paper(request, version)
-    changes = changes_of(request.db, [version.id for version in paper.versions])
-    about = {"paper": paper, "changes": changes, "names": accounts.names(request.site.auth)}
+    document = _get_document(request, version)
+    changes = changes_of(request.db, [version.id for version in document.versions])
+    about = {"document": document, "changes": changes, "names": accounts.names(request.site.auth)}
     about["sections"] = load_sections(request, Slot.VERSION, f"version:{version.id}")
     shown: dict[str, object] = {
         "number": number,
@@ -70,7 +70,7 @@ def read(request: PageRequest) -> Response:
     is_private = version.session in request.site.sessions.schedule().private
     counted_roles = roles if is_private else roles | request.user.roles
     about["may_redact"] = RECORD_KEEPERS & counted_roles
-    step = next_step_context(roles, [paper] if paper.latest.id == version.id else [])
+    step = next_step_context(roles, [document] if document.latest.id == version.id else [])
     return render_page(request, "read", roles, version=version, **about, **shown, **sought, **step)
 
 
@@ -91,7 +91,7 @@ def _get_version(request: PageRequest) -> VersionWithOutline:
     return version
 
 
-def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
+def _get_document(request: PageRequest, version: VersionDetails) -> FiledDocument:
     """Return a version's document, with all its versions that the user may see.
 
     For an organizer of a session that has not closed, a restricted document also says how many
@@ -105,7 +105,9 @@ def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
     if is_ahead and is_organizer and not version.to_all:
         folders = folders_of(request.db, request, get_session_by_number(request, version.session))
         return next(
-            paper for paper in papers_in(folders) if paper.latest.document == version.document
+            document
+            for document in papers_in(folders)
+            if document.latest.document == version.document
         )
     visible = findable(reader_of(request)) & (versions.c.document == version.document)
     return papers_where(request.db, visible)[0]

@@ -1,4 +1,5 @@
-"""The filters and hits of a search in documents. Its pages are in `office.decisions.library.search`.
+"""The filters and hits of a search in documents. Its pages are in
+`office.decisions.library.search`.
 """
 
 from collections.abc import Iterator

@@ -26,14 +26,14 @@ from office.sessions.documents.intake.proposals import (
 )
 from office.sessions.documents.intake.queue import (
     TROUBLE,
-    Arrival,
+    IntakeDetails,
     intake_path,
     retained_renditions,
     why_of,
 )
 from office.sessions.documents.intake.review import OTHER_ITEM, FactsForm
 from office.sessions.documents.intake.tables import Stage
-from office.sessions.documents.intake.views import get_arrival, render_view
+from office.sessions.documents.intake.views import get_file, render_view
 from office.sessions.documents.operations import Facts, mark_paper_item
 from office.sessions.documents.pipeline import erase, render_again, unread_scans
 from office.sessions.documents.pipeline.holding import HELD
@@ -52,7 +52,7 @@ def decide(request: PageRequest) -> Response:
     if name not in _ACTS:
         raise NotFound
     action, stages, view = _ACTS[name]
-    file = get_arrival(request, context, *Stage)
+    file = get_file(request, context, *Stage)
     try:
         if file.stage in stages:
             action(request, context, file)
@@ -85,7 +85,7 @@ def read_scans(request: PageRequest) -> Response:
     return request.redirect(intake_path(context.number))
 
 
-def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+def _accept(request: PageRequest, context: SessionContext, file: IntakeDetails) -> None:
     way = request.form.get("way")
     if way == Way.ASIDE:
         _set_aside(request, context, file)
@@ -97,7 +97,7 @@ def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> Non
             file_as_document(tx, file, facts)
 
 
-def _accept_version(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+def _accept_version(request: PageRequest, context: SessionContext, file: IntakeDetails) -> None:
     """File it as a new version of the proposed document, with the typed or a default reason."""
     reason = within(tidy(request.form.get("reason", "")), LONGEST_REASON)
     proposal = propose(request.db, file, points_of(context.meeting))
@@ -123,41 +123,43 @@ def _known_item(context: SessionContext, item: str) -> str:
     return item
 
 
-def _set_aside(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+def _set_aside(request: PageRequest, _: SessionContext, file: IntakeDetails) -> None:
     _move(request, file, Stage.ASIDE)
 
 
-def _restore(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+def _restore(request: PageRequest, _: SessionContext, file: IntakeDetails) -> None:
     _move(request, file, Stage.REVIEW)
 
 
-def _close(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+def _close(request: PageRequest, context: SessionContext, file: IntakeDetails) -> None:
     """Dismiss a failed, refused or erased file from the list, and forget a refused file's name.
 
     A held file is erased, since it may be a secret.
     """
     if why_of(file).key == HELD:
         _erase(request, context, file)
-    _move(request, file, Stage.CLOSED, name="")
+    _move(request, file, Stage.CLOSED, forget_name=True)
 
 
-def _move(request: PageRequest, file: Arrival, stage: Stage, **values: object) -> None:
+def _move(
+    request: PageRequest, file: IntakeDetails, stage: Stage, *, forget_name: bool = False
+) -> None:
     with write(request.site.office) as connection:
-        move_to_stage(connection, file, stage, **values)
+        move_to_stage(connection, file, stage, forget_name=forget_name)
 
 
-def _retry(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+def _retry(request: PageRequest, _: SessionContext, file: IntakeDetails) -> None:
     settings, password = request.site.auth.settings, request.form.get("password", "")
     with write(request.site.office) as connection:
         render_again(connection, settings, file.rendition_id, request.session.person, password)
         queue_sorting(connection)
 
 
-def _erase(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+def _erase(request: PageRequest, _: SessionContext, file: IntakeDetails) -> None:
     erase(request.site.office, request.site.auth.settings, file.rendition_id, request.acting_user)
 
 
-def _put_on_paper(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+def _put_on_paper(request: PageRequest, context: SessionContext, file: IntakeDetails) -> None:
     """Close an erased file, and mark the chosen item as a state secret on paper only."""
     if not (item := _known_item(context, request.form.get("item", ""))):
         raise UserError("intake.item_needed")

@@ -64,7 +64,7 @@ class Unpacker:
         ceiling = (4 * settings.file_limit_mb << 20) * max_files // MOST_FILES
         self._bytes = min(max(LEAST_BUDGET, GROWTH * size), ceiling)
 
-    def pieces(self, whole: Piece, depth: int = 0) -> Iterator[Piece]:
+    def unpack(self, whole: Piece, depth: int = 0) -> Iterator[Piece]:
         """Yield the file itself, or those packed in it.
 
         Each is open until the next is requested.
@@ -101,7 +101,7 @@ class Unpacker:
                 yield Piece(*where, 0, data)
             else:
                 inner = size_refusal(self._settings, len(data)) or BytesIO(data)
-                yield from self.pieces(Piece(*where, len(data), inner), depth + 1)
+                yield from self.unpack(Piece(*where, len(data), inner), depth + 1)
 
     def _unzip(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
         with ZipFile(content) as archive:
@@ -121,7 +121,7 @@ class Unpacker:
                 with TemporaryFile(dir=self._settings.data_dir) as file:
                     inner = self._extract(archive, member, file) or file
                     where = f"{whole.place}/{number}", f"{folder}/{name}"
-                    yield from self.pieces(Piece(*where, member.file_size, inner), depth + 1)
+                    yield from self.unpack(Piece(*where, member.file_size, inner), depth + 1)
 
     def _archive_refusal(self, count: int, depth: int, size: int = 0) -> UserError | None:
         """Return the error for an archive that is empty or exceeds a limit, or None."""

@@ -1,6 +1,5 @@
 """Files an uploaded document by itself if all guesses about it are sure."""
 
-from msgspec import to_builtins
 from sqlalchemy import Connection, Engine, func, select
 
 from db.engine import write
@@ -11,7 +10,6 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import State, jobs
-from office.sessions.documents.content import Remark
 from office.sessions.documents.intake.agenda import stored_agenda
 from office.sessions.documents.intake.duplicates import find_twin
 from office.sessions.documents.intake.proposals import (
@@ -23,8 +21,8 @@ from office.sessions.documents.intake.proposals import (
 from office.sessions.documents.intake.queue import (
     STAGE,
     WITH_RENDITION,
-    Arrival,
-    find_arrival,
+    IntakeDetails,
+    find_file,
     of_session,
 )
 from office.sessions.documents.intake.tables import Stage, arrivals
@@ -58,7 +56,7 @@ def _sort_all(job: Job) -> None:
     while True:
         job.progress(0, 0)
         with job.office.connect() as connection:
-            file = find_arrival(connection, ready)
+            file = find_file(connection, ready)
         if file is None:
             break
         _sort(job.office, file)
@@ -66,7 +64,7 @@ def _sort_all(job: Job) -> None:
         queue_sorting_if_needed(connection)
 
 
-def _sort(office: Engine, file: Arrival) -> None:
+def _sort(office: Engine, file: IntakeDetails) -> None:
     with office.connect() as connection:
         seen = _count_sorted(connection, file.session)
         proposal = propose(connection, file, stored_agenda(connection, file.session))
@@ -75,8 +73,7 @@ def _sort(office: Engine, file: Arrival) -> None:
         if _count_sorted(tx.connection, file.session) != seen:
             return  # another worker may just have filed its twin: look again
         if doubt := doubt_of(tx.connection, file, proposal, twin):
-            result = {"why": to_builtins(Remark(doubt)), "twin": to_builtins(twin)}
-            move_to_stage(tx.connection, file, Stage.REVIEW, **result)
+            move_to_stage(tx.connection, file, Stage.REVIEW, doubt=doubt, twin=twin)
         else:
             version = file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
             if version and file.send:

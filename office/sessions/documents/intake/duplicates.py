@@ -16,7 +16,12 @@ from office.sessions.documents.intake.guessing.likeness import (
     titles_agree,
 )
 from office.sessions.documents.intake.guessing.lines import lines_of
-from office.sessions.documents.intake.queue import Arrival, active_versions, in_stage, list_arrivals
+from office.sessions.documents.intake.queue import (
+    IntakeDetails,
+    active_versions,
+    in_stage,
+    list_files,
+)
 from office.sessions.documents.intake.tables import Stage, arrivals
 from office.sessions.documents.tables import pages, renditions, versions
 
@@ -41,7 +46,7 @@ def heading_of(connection: Connection, rendition: int, name: str) -> Heading:
     return read_heading(lines_of(connection.scalar(first) or ()), name)
 
 
-def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin | None:
+def find_twin(connection: Connection, file: IntakeDetails, heading: Heading) -> Twin | None:
     """Return the most similar of the filed and waiting files.
 
     It reads much, so run it in a worker.
@@ -60,14 +65,14 @@ def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin |
     return max(twins, key=lambda twin: (twin.likeness is Likeness.SAME, twin.share), default=None)
 
 
-def current_twin(connection: Connection, file: Arrival) -> Twin | None:
+def current_twin(connection: Connection, file: IntakeDetails) -> Twin | None:
     """Return a file's twin as things stand now, since the clerk decides on files in any order.
 
     A twin that was set aside is replaced by its own twin. A later file that was filed first counts
     as a twin too.
     """
     condition = in_stage(file.session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
-    arrived = list_arrivals(connection, condition)
+    arrived = list_files(connection, condition)
     others = {other.rendition: other for other in arrived if other.id != file.id}
     result = twin = convert(file.twin, Twin | None)
     while result and twin:
@@ -91,7 +96,7 @@ def document_of(connection: Connection, session: int, twin: Twin | None) -> int 
     return next((version.document for version in connection.execute(query).all()), None)
 
 
-def _candidates(connection: Connection, file: Arrival) -> list[tuple[int, str]]:
+def _candidates(connection: Connection, file: IntakeDetails) -> list[tuple[int, str]]:
     """Return rendition and name of the few files whose first pages are most like this one's."""
     filed = select(active_versions(file.session).subquery().c.rendition)
     waiting = select(arrivals.c.rendition).filter_by(session=file.session, stage=Stage.REVIEW)

@@ -54,8 +54,8 @@ def _stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
-        piece = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
-        admit(connection, convert(upload.args, Delivery), piece)
+        file = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
+        admit(connection, convert(upload.args, Delivery), file)
 
 
 RECEIVE = JobKind(

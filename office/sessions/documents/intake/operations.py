@@ -46,45 +46,43 @@ def take(
     whole: Piece,
     progress: Callable[[int], None] = lambda _: None,
 ) -> None:
-    """Unpack a file, then store and admit each piece that is new.
+    """Unpack a file, then store and admit each file that is new.
 
     It reads the whole file, so a hub must not run it.
     """
-    for number, piece in enumerate(Unpacker(settings, whole.size).pieces(whole)):
+    for number, file in enumerate(Unpacker(settings, whole.size).unpack(whole)):
         progress(number)
         with office.connect() as connection:
-            if _is_taken(connection, piece):  # saved again, an erased secret would be back
+            if _is_taken(connection, file):  # saved again, an erased secret would be back
                 continue
-        content, digest = piece.content, ""
+        content, digest = file.content, ""
         if not isinstance(content, UserError):
             digest = save_file(office, settings, content, machine_time())
         with write(office) as connection:
-            admit(connection, delivery, piece, digest)
+            admit(connection, delivery, file, digest)
 
 
-def admit(connection: Connection, delivery: Delivery, piece: Piece, digest: str = "") -> None:
+def admit(connection: Connection, delivery: Delivery, file: Piece, digest: str = "") -> None:
     """Record a stored file and queue its rendition, or record that it is a copy or was refused."""
-    if _is_taken(connection, piece):
+    if _is_taken(connection, file):
         return
-    if isinstance(piece.content, UserError):
-        reason = to_builtins(Remark(piece.content.reason, piece.content.values))
-        outcome = {"stage": Stage.REFUSED, "name": piece.name, "why": reason}
+    if isinstance(file.content, UserError):
+        reason = to_builtins(Remark(file.content.reason, file.content.values))
+        outcome = {"stage": Stage.REFUSED, "name": file.name, "why": reason}
     elif known := _existing_rendition(connection, delivery, digest):
         outcome = {"stage": Stage.COPY, "rendition": known}
     else:
-        started = _start_reading(connection, delivery, digest, piece.name)
+        started = _start_reading(connection, delivery, digest, file.name)
         outcome = {"stage": Stage.READING, "rendition": started}
-    placed = (
-        item_in_path(piece.path, stored_agenda(connection, delivery.session)) or delivery.placed
-    )
-    facts = {"origin": piece.place, "size": min(piece.size, 1 << 62), "arrived_at": machine_time()}
+    placed = item_in_path(file.path, stored_agenda(connection, delivery.session)) or delivery.placed
+    facts = {"origin": file.place, "size": min(file.size, 1 << 62), "arrived_at": machine_time()}
     connection.execute(
         arrivals.insert(), to_builtins(delivery) | facts | outcome | {"placed": placed}
     )
 
 
-def _is_taken(connection: Connection, piece: Piece) -> bool:
-    return bool(connection.scalar(select(arrivals.c.id).filter_by(origin=piece.place)))
+def _is_taken(connection: Connection, file: Piece) -> bool:
+    return bool(connection.scalar(select(arrivals.c.id).filter_by(origin=file.place)))
 
 
 def _existing_rendition(connection: Connection, delivery: Delivery, digest: str) -> int | None:
@@ -104,7 +102,7 @@ def _existing_rendition(connection: Connection, delivery: Delivery, digest: str)
 
 
 def _start_reading(connection: Connection, delivery: Delivery, digest: str, name: str) -> int:
-    """Close earlier unfiled arrivals of the same file, queue a rendition, and return its id."""
+    """Close earlier unfiled uploads of the same file, queue a rendition, and return its id."""
     tried = select(renditions.c.id).filter_by(source=digest)
     earlier = arrivals.update().where(arrivals.c.rendition.in_(tried))
     replaced = earlier.filter_by(session=delivery.session).where(arrivals.c.stage != Stage.FILED)

@@ -3,18 +3,19 @@
 from collections.abc import Sequence
 from enum import StrEnum, auto
 
-from msgspec import Struct
+from msgspec import Struct, to_builtins
 from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.sessions.documents.access import secret_items_marker
+from office.sessions.documents.content import Remark
 from office.sessions.documents.intake.duplicates import Twin, current_twin, document_of, heading_of
 from office.sessions.documents.intake.guessing.heading import Heading
 from office.sessions.documents.intake.guessing.items import Offer, Point, offers
 from office.sessions.documents.intake.guessing.likeness import Likeness
-from office.sessions.documents.intake.queue import Arrival
+from office.sessions.documents.intake.queue import IntakeDetails
 from office.sessions.documents.intake.tables import Stage, arrivals
 from office.sessions.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.sessions.documents.tables import Document, documents, paper_items, renditions
@@ -58,7 +59,7 @@ class Proposal(Struct, frozen=True, kw_only=True):
         return "intake.reason_same" if same else "intake.reason_revised"
 
 
-def propose(connection: Connection, file: Arrival, agenda: Sequence[Point]) -> Proposal:
+def propose(connection: Connection, file: IntakeDetails, agenda: Sequence[Point]) -> Proposal:
     heading = heading_of(connection, file.rendition_id, file.name)
     numbered = select(documents.c.number, documents.c.item).filter_by(session=file.session)
     numbers = dict(connection.execute(numbered).all())
@@ -84,7 +85,9 @@ def _likely_way(twin: Twin | None, *, chosen: bool, filed: bool) -> Way:
     return Way.ASIDE if superfluous else Way.DOCUMENT
 
 
-def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Twin | None) -> str:
+def doubt_of(
+    connection: Connection, file: IntakeDetails, proposal: Proposal, twin: Twin | None
+) -> str:
     """Return the catalogue key of the first doubt that a person must settle, or "" if there is
     none.
     """
@@ -111,7 +114,15 @@ def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Tw
     return next((key for key, result in doubts.items() if result), "")
 
 
-def move_to_stage(connection: Connection, file: Arrival, stage: Stage, **values: object) -> bool:
+def move_to_stage(
+    connection: Connection,
+    file: IntakeDetails,
+    stage: Stage,
+    *,
+    doubt: str = "",
+    twin: Twin | None = None,
+    forget_name: bool = False,
+) -> bool:
     """Put a file in another stage. Return False if it was moved or erased since it was loaded."""
     is_derived_stage = file.stage in (Stage.FAILED, Stage.ERASED)
     unmoved = (
@@ -121,17 +132,21 @@ def move_to_stage(connection: Connection, file: Arrival, stage: Stage, **values:
     if state == "erased" and stage is not Stage.CLOSED:
         return False
     moved = arrivals.update().where(arrivals.c.id == file.id, unmoved)
-    return bool(connection.execute(moved.values(stage=stage, **values)).rowcount)
+    if doubt:
+        moved = moved.values(why=to_builtins(Remark(doubt)), twin=to_builtins(twin))
+    if forget_name:
+        moved = moved.values(name="")
+    return bool(connection.execute(moved.values(stage=stage)).rowcount)
 
 
-def file_as_document(tx: Change, file: Arrival, facts: Facts) -> int | None:
+def file_as_document(tx: Change, file: IntakeDetails, facts: Facts) -> int | None:
     """File it as a draft and return the version. Only now does its content enter the log."""
     if move_to_stage(tx.connection, file, Stage.FILED):
         return add_document(tx, facts, file.rendition_id)[1]
     return None
 
 
-def file_as_version(tx: Change, file: Arrival, proposal: Proposal, reason: str) -> None:
+def file_as_version(tx: Change, file: IntakeDetails, proposal: Proposal, reason: str) -> None:
     """File it as a draft of the proposed document, which gets the number and date it lacked."""
     query = select(documents).filter_by(id=proposal.document, session=file.session)
     if not (document := fetch_first(tx.connection, Document, query)):

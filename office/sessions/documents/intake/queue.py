@@ -29,7 +29,7 @@ STAGE = case(
 )
 
 
-class Arrival(IntakeFile, frozen=True):
+class IntakeDetails(IntakeFile, frozen=True):
     """A file with its current stage and its rendition's facts. A refused one has no rendition."""
 
     pages: int | None
@@ -57,7 +57,7 @@ def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
     return (arrivals.c.session == session) & STAGE.in_(stages)
 
 
-def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
+def select_files(condition: ColumnElement[bool]) -> Select[Any]:
     columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
     name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
     result = renditions.c["pages", "remarks", "source", "pdf"]
@@ -65,12 +65,12 @@ def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
     return listed.where(condition).order_by(arrivals.c.id)
 
 
-def list_arrivals(connection: Connection, condition: ColumnElement[bool]) -> list[Arrival]:
-    return fetch_all(connection, Arrival, select_arrivals(condition))
+def list_files(connection: Connection, condition: ColumnElement[bool]) -> list[IntakeDetails]:
+    return fetch_all(connection, IntakeDetails, select_files(condition))
 
 
-def find_arrival(connection: Connection, condition: ColumnElement[bool]) -> Arrival | None:
-    return fetch_first(connection, Arrival, select_arrivals(condition).limit(1))
+def find_file(connection: Connection, condition: ColumnElement[bool]) -> IntakeDetails | None:
+    return fetch_first(connection, IntakeDetails, select_files(condition).limit(1))
 
 
 def count_by_stage(connection: Connection, session: int) -> Counter[str]:
@@ -96,7 +96,7 @@ def active_versions(session: int) -> Select[Any]:
     return select_versions((documents.c.session == session) & (versions.c.state != State.WITHDRAWN))
 
 
-def why_of(file: Arrival) -> Remark:
+def why_of(file: IntakeDetails) -> Remark:
     reason = file.why
     if file.stage in (Stage.FAILED, Stage.ERASED):
         assert file.remarks  # failing and erasing both store their reason

@@ -10,7 +10,7 @@ from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextFi
 from office.sessions.documents.intake.agenda import points_of
 from office.sessions.documents.intake.guessing.items import Offer
 from office.sessions.documents.intake.proposals import Proposal, Way, propose
-from office.sessions.documents.intake.queue import Arrival
+from office.sessions.documents.intake.queue import IntakeDetails
 from office.sessions.documents.intake.upload_views import document_in
 from office.sessions.documents.rules import Kind
 from office.sessions.documents.tables import pages, renditions
@@ -28,7 +28,9 @@ class FactsForm(Form):
     body = TextField("intake.body", longest=400)
 
 
-def review_of(request: PageRequest, context: SessionContext, file: Arrival) -> dict[str, object]:
+def review_of(
+    request: PageRequest, context: SessionContext, file: IntakeDetails
+) -> dict[str, object]:
     points = points_of(known_session(request, context).meeting)
     proposal = propose(request.db, file, points)
     guessed = structs.asdict(proposal.facts(context.number, ""))
@@ -40,7 +42,7 @@ def review_of(request: PageRequest, context: SessionContext, file: Arrival) -> d
     offered = offered or [Offer("", "intake.why_none", {})]
     first = select(*pages.c["width", "height"]).filter_by(rendition=file.rendition, number=1)
     return {
-        "arrival": file,
+        "current_file": file,
         "form": form,
         "proposal": proposal,
         "offers": offered,
@@ -52,7 +54,9 @@ def review_of(request: PageRequest, context: SessionContext, file: Arrival) -> d
     }
 
 
-def _twin_and_ways(request: PageRequest, file: Arrival, proposal: Proposal) -> dict[str, object]:
+def _twin_and_ways(
+    request: PageRequest, file: IntakeDetails, proposal: Proposal
+) -> dict[str, object]:
     """Return the document or file that it resembles, and the possible ways, the likeliest first."""
     document = document_in(request, file.session, proposal.document)
     twin = proposal.twin.rendition if proposal.twin else None

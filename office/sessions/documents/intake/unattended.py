@@ -36,10 +36,10 @@ from office.sessions.documents.intake.proposals import (
     propose,
 )
 from office.sessions.documents.intake.queue import (
-    Arrival,
+    IntakeDetails,
     active_versions,
     in_stage,
-    list_arrivals,
+    list_files,
     why_of,
 )
 from office.sessions.documents.intake.tables import Stage, arrivals
@@ -156,11 +156,11 @@ class UnattendedImport:
         query = active_versions(self._delivery.session).order_by(versions.c.number)
         with self._office.connect() as connection:
             ours = [row.id for row in connection.execute(query.where(condition))]
-        for piece in pieces(ours):
+        for file in pieces(ours):
             with change(self._office, self._by, machine_time()) as tx:
                 newest = {row.document: row for row in tx.connection.execute(query)}
                 due = {row.id for row in newest.values() if row.state != State.ISSUED}
-                for version in filter(due.__contains__, piece):
+                for version in filter(due.__contains__, file):
                     issue(tx, version)
 
     def results(self, language: str) -> Iterator[Result]:
@@ -176,7 +176,7 @@ class UnattendedImport:
             originals = self._files_in(
                 connection, Stage.REVIEW, Stage.FAILED, Stage.ERASED, Stage.ASIDE
             )
-            rows = list_arrivals(connection, self._of_this_run)
+            rows = list_files(connection, self._of_this_run)
         unfiled = {file.rendition: file for file in originals}
         for file in rows:
             version = filed.get(file.rendition)
@@ -185,12 +185,12 @@ class UnattendedImport:
             elif (row := unfiled.get(file.rendition, file)).stage != Stage.CLOSED:
                 yield _unfiled_result(row, language)
 
-    def _files_in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
+    def _files_in(self, connection: Connection, *stages: Stage) -> Sequence[IntakeDetails]:
         wanted = in_stage(self._delivery.session, *stages) & self._followed
-        return list_arrivals(connection, wanted)
+        return list_files(connection, wanted)
 
 
-def _unfiled_result(file: Arrival, language: str) -> Result:
+def _unfiled_result(file: IntakeDetails, language: str) -> Result:
     reason = why_of(file)
     message = text(language, reason.key, **reason.values)
     if file.stage in (Stage.REVIEW, Stage.ASIDE):
@@ -201,7 +201,7 @@ def _unfiled_result(file: Arrival, language: str) -> Result:
 
 
 def _filed_result(
-    file: Arrival, version: VersionDetails, number: int | None, language: str
+    file: IntakeDetails, version: VersionDetails, number: int | None, language: str
 ) -> Result:
     doubt = text(language, why_of(file).key)
     parts = [

@@ -88,9 +88,9 @@ def _refuse_by_size(request: PageRequest, delivery: Delivery) -> None:
     raw_value = request.form.get("size", "")
     size = int(raw_value) if raw_value.isdecimal() and len(raw_value) < 19 else 0
     if error := size_refusal(request.site.auth.settings, size):
-        piece = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
+        file = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
         again = {"session": delivery.session, "stage": Stage.REFUSED, "size": size}
         with write(request.site.office) as connection:
-            connection.execute(arrivals.delete().filter_by(**again, name=piece.name))
-            admit(connection, delivery, piece)
+            connection.execute(arrivals.delete().filter_by(**again, name=file.name))
+            admit(connection, delivery, file)
         raise error

@@ -26,16 +26,16 @@ from office.sessions.documents.intake.archives import JUNK
 from office.sessions.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
 from office.sessions.documents.intake.queue import (
     TROUBLE,
-    Arrival,
+    IntakeDetails,
     arriving_uploads,
     count_by_stage,
-    find_arrival,
+    find_file,
     in_stage,
     intake_path,
-    list_arrivals,
+    list_files,
     of_session,
     retained_renditions,
-    select_arrivals,
+    select_files,
     why_of,
 )
 from office.sessions.documents.intake.review import review_of
@@ -77,8 +77,8 @@ def render_view(
     """Render the page with the tab and the file that `query` names, and any `error`."""
     values = _shared_values(request, context, query)
     view = values["view"]
-    listed = select_arrivals(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
-    files = fetch_all(request.db, Arrival, listed)
+    listed = select_files(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
+    files = fetch_all(request.db, IntakeDetails, listed)
     values |= _details(request, context, view, _current(files, query))
     unattended = needs_sorting(request.db)
     if unattended:  # somebody has resumed a rendition from the list of jobs
@@ -100,14 +100,14 @@ def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
     if view not in VIEWS:
         view = next((name for name in VIEWS if counts[name]), "review")
     newest = (
-        select_arrivals(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+        select_files(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
     )
     return {
         "view": view,
         "counts": counts,
         "stalled": stalled,
         "arriving": arriving,
-        "latest": fetch_first(request.db, Arrival, newest),
+        "latest": fetch_first(request.db, IntakeDetails, newest),
     }
 
 
@@ -130,7 +130,7 @@ def _shared_values(
     }
 
 
-def _current(files: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | None:
+def _current(files: Sequence[IntakeDetails], query: Mapping[str, str]) -> IntakeDetails | None:
     wanted, revised = parse_id(query.get("file", "")), parse_id(query.get("document", ""))
     onward = (
         file for file in files if file.id >= wanted and (file.document == revised or not revised)
@@ -142,13 +142,13 @@ def _details(
     request: PageRequest,
     context: SessionContext,
     view: str,
-    current: Arrival | None,
+    current: IntakeDetails | None,
 ) -> dict[str, object]:
     if view == "review" and current:
         return review_of(request, context, current)
     if view == "reading":
         reading = select(
-            select_arrivals(in_stage(context.number, Stage.READING)).subquery().c.rendition
+            select_files(in_stage(context.number, Stage.READING)).subquery().c.rendition
         )
         return {"made": pages_read(request.db, reading)}
     if view == "filed":
@@ -160,9 +160,9 @@ def _details(
     return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS, **held}
 
 
-def get_arrival(request: PageRequest, context: SessionContext, *stages: Stage) -> Arrival:
+def get_file(request: PageRequest, context: SessionContext, *stages: Stage) -> IntakeDetails:
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
-    if file := find_arrival(request.db, wanted):
+    if file := find_file(request.db, wanted):
         return file
     raise NotFound
 
@@ -173,7 +173,7 @@ def picture(request: PageRequest) -> Response:
     Once it is filed, `access` decides instead.
     """
     context = get_session(request)
-    file = get_arrival(request, context, Stage.REVIEW)
+    file = get_file(request, context, Stage.REVIEW)
     first_page = select(pages.c.picture).filter_by(rendition=file.rendition, number=1)
     digest = request.db.scalar(first_page)
     return Response(
@@ -183,7 +183,7 @@ def picture(request: PageRequest) -> Response:
 
 def pdf(request: PageRequest) -> Response:
     context = get_session(request)
-    file = get_arrival(request, context, Stage.REVIEW)
+    file = get_file(request, context, Stage.REVIEW)
     assert file.pdf is not None  # a file reaches review only with a ready rendition
     return send_file(
         request, file.pdf, f"{file.name.rpartition('.')[0] or file.name}.pdf", inline=True
@@ -193,13 +193,13 @@ def pdf(request: PageRequest) -> Response:
 def failures(request: PageRequest) -> Response:
     """Answer with the failures as plain text, to be sent to whoever sent the files."""
     context, language = get_session(request), request.user.language
-    files = list_arrivals(request.db, in_stage(context.number, *TROUBLE))
+    files = list_files(request.db, in_stage(context.number, *TROUBLE))
     lines = (_failure_line(language, file) for file in files)
     name = text(language, "intake.failures_name")
     return download(request, "".join(lines).encode("utf-8-sig"), f"{name}.txt")
 
 
-def _failure_line(language: str, file: Arrival) -> str:
+def _failure_line(language: str, file: IntakeDetails) -> str:
     name, reason = file.name or text(language, "intake.erased"), why_of(file)
     return f"{name}: {text(language, reason.key, **reason.values)}\r\n"
 

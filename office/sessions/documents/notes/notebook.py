@@ -1,7 +1,4 @@
-"""Reads and writes one person's private notes on documents.
-
-Notes are sealed, that is encrypted, with a key derived for that person from the installation's.
-"""
+"""Reads and writes one person's private notes on documents."""
 
 import secrets
 from typing import Any

@@ -1,4 +1,7 @@
-"""Makes pages of a file, looks for secrecy stamps on them, and erases what must not be kept."""
+"""Makes pages of a file, looks for secrecy stamps on them, and erases what must not be kept.
+
+A secrecy stamp, such as "MẬT", marks a state secret. A `bench` is a `Workspace`.
+"""
 
 from office.sessions.documents.pipeline.erasure import erase, is_erasing
 from office.sessions.documents.pipeline.parts import Part, missing_parts

@@ -31,7 +31,9 @@ def job_time_limit(child: processes.Child, seconds: float) -> Iterator[None]:
 
 
 class DocumentParser:
-    """The process that parses a file: `office.sessions.documents.rendering.tasks` lists what it does."""
+    """The process that parses a file: `office.sessions.documents.rendering.tasks` lists what it
+    does.
+    """
 
     def __init__(self, child: processes.Child) -> None:
         self._child = child

@@ -95,9 +95,9 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
     """Delete at once each of these files that no row refers to, with its cleaned copy."""
     store = open_store(settings)
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
-    for piece in pieces(digests):
+    for batch in pieces(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
-            tried = [_delete_if_unused(connection, store, unused, file) for file in piece]
+            tried = [_delete_if_unused(connection, store, unused, file) for file in batch]
             copies = forget_deleted(connection, tried)
         if copies:
             discard(office, settings, copies)

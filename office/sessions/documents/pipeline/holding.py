@@ -1,6 +1,6 @@
 """Holds a file with a doubtful secrecy mark until its uploader says whether it is a secret.
 
-A held file is taken out of its rendition, the pages made from it, so nothing can show, search or
+A held file is taken out of its rendition, so nothing can show, search or
 back it up. A file that nobody uploaded, such as one from the command line, is the clerks' to judge.
 """
 

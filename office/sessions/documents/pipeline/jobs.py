@@ -1,4 +1,4 @@
-"""The job that makes a rendition: the PDF and the page pictures of one uploaded file.
+"""The job that makes a rendition.
 
 Each page is stored in its own transaction, so a retry continues there.
 """

@@ -1,7 +1,4 @@
-"""The Debian programs needed to convert documents, and which of them this machine lacks.
-
-Each is called a part.
-"""
+"""The Debian programs needed to convert documents, and which of them this machine lacks."""
 
 import os
 import shutil

@@ -1,4 +1,4 @@
-"""Queues the job that makes a file's rendition, its PDF and page pictures, or queues it again."""
+"""Queues the job that makes a file's rendition, or queues it again."""
 
 from datetime import timedelta
 from typing import Any

@@ -36,13 +36,15 @@ def parse_area(*percentages: str) -> Area:
 def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
     """Yield an area for each line of each match. Case, accents, spaces and dots do not count."""
     sought = normalize_text(phrase[:LONGEST_PHRASE]).replace(" ", "")
-    pieces = [
-        (piece, at) for at, word in enumerate(words) for piece in normalize_text(word.text).split()
+    fragments = [
+        (fragment, at)
+        for at, word in enumerate(words)
+        for fragment in normalize_text(word.text).split()
     ]
-    for start, (_, first) in enumerate(pieces):
+    for start, (_, first) in enumerate(fragments):
         read = ""
-        for piece, last in pieces[start : start + len(sought)]:
-            read += piece
+        for fragment, last in fragments[start : start + len(sought)]:
+            read += fragment
             if read == sought:
                 lines = groupby(words[first : last + 1], lambda word: word.y)
                 yield from (_padded_area(list(line)) for _, line in lines)

@@ -28,11 +28,23 @@ def bars_of(copy: PublicCopy | None) -> list[Bar]:
     return convert(copy.bars, list[Bar]) if copy else []
 
 
-def set_copy(connection: Connection, rendition: int, **values: object) -> None:
-    """Update a rendition's public copy with these values, or insert it.
+def set_copy(
+    connection: Connection,
+    rendition: int,
+    *,
+    file: str | None,
+    bars: list[Bar] | None = None,
+    made: list[str] | None = None,
+) -> None:
+    """Update or insert a rendition's public copy. `bars` and `made` stay unless they are given.
 
     The bars of the file that gives way are remembered, because that may be on the portal.
     """
+    values: dict[str, object] = {"file": file}
+    if bars is not None:
+        values["bars"] = bars
+    if made is not None:
+        values["made"] = made
     if (copy := copy_of(connection, rendition)) is None:
         connection.execute(public_copies.insert().values(rendition=rendition, **values))
         return

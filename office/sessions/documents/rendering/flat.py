@@ -21,7 +21,7 @@ _WORD = re.compile(r"\S+")
 _SYMBOLS = {0xF000 + code: code for code in range(0x20, 0x100)}  # old fonts may pose as symbols
 
 
-class Piece(NamedTuple):
+class Fragment(NamedTuple):
     """A stretch of text.
 
     `place` is "text", "tail" or an attribute of its element, and empty for a space.
@@ -37,12 +37,12 @@ def retype(source: IO[bytes], target: IO[bytes]) -> None:
     source.seek(0)
     tree = etree.parse(source, etree.XMLParser(huge_tree=True, resolve_entities=False))
     fonts = Fonts(tree)
-    texts = [[*_pieces(paragraph, fonts)] for paragraph in tree.iter(*PARAGRAPHS)]
+    texts = [[*_fragments(paragraph, fonts)] for paragraph in tree.iter(*PARAGRAPHS)]
     texts += _labels(tree)
-    passages = [Passage(tuple(piece.run for piece in pieces)) for pieces in texts]
+    passages = [Passage(tuple(fragment.run for fragment in fragments)) for fragments in texts]
     converted = to_unicode(passages)
-    for pieces, passage in zip(texts, passages, strict=True):
-        _write(pieces, converted[passage].text)
+    for fragments, passage in zip(texts, passages, strict=True):
+        _write(fragments, converted[passage].text)
     for cell in tree.iter(f"{TABLE}table-cell"):
         if cell.attrib.pop(f"{OFFICE}string-value", None) is not None:
             cell.attrib.pop(f"{TABLE}formula", None)  # it would bring the old text back
@@ -102,34 +102,34 @@ def _font_in(style: Element) -> str:
     return ""
 
 
-def _pieces(element: Element, fonts: Fonts) -> Iterator[Piece]:
+def _fragments(element: Element, fonts: Fonts) -> Iterator[Fragment]:
     """Yield a paragraph's own text; that of its frames and notes has paragraphs of its own."""
     font = fonts.of(element)
     letters = _SYMBOLS if encoding_of(font) else {}
     if element.text:
-        yield Piece(Run(element.text.translate(letters), font), element, "text")
+        yield Fragment(Run(element.text.translate(letters), font), element, "text")
     for child in element:
         if child.tag in SPACES:
-            yield Piece(Run(" ", font))
+            yield Fragment(Run(" ", font))
         elif str(child.tag).startswith(TEXT) and child.tag != f"{TEXT}note":
-            yield from _pieces(child, fonts)
+            yield from _fragments(child, fonts)
         if child.tail:
-            yield Piece(Run(child.tail.translate(letters), font), child, "tail")
+            yield Fragment(Run(child.tail.translate(letters), font), child, "tail")
 
 
-def _labels(tree: Element) -> Iterator[list[Piece]]:
+def _labels(tree: Element) -> Iterator[list[Fragment]]:
     for level in tree.iter(f"{TEXT}list-level-style-number", f"{TEXT}outline-level-style"):
         for key, value in level.items():
             if key.endswith(("}num-prefix", "}num-suffix", "}num-list-format")):
-                yield [Piece(Run(value), level, key)]
+                yield [Fragment(Run(value), level, key)]
 
 
-def _write(pieces: list[Piece], text: str) -> None:
-    """Write converted text back into its pieces.
+def _write(fragments: list[Fragment], text: str) -> None:
+    """Write converted text back into its fragments.
 
-    A changed word goes into the piece where it begins, because one letter may lie in two.
+    A changed word goes into the fragment where it begins, because one letter may lie in two.
     """
-    raw_value = "".join(piece.run.text for piece in pieces)
+    raw_value = "".join(fragment.run.text for fragment in fragments)
     letters, old, new = list(raw_value), list(_WORD.finditer(raw_value)), _WORD.findall(text)
     if len(old) != len(new):  # a soft hyphen that stood alone is gone
         old = [word for word in old if word[0].strip("\xad")]
@@ -137,7 +137,7 @@ def _write(pieces: list[Piece], text: str) -> None:
         same_length = len(read) == len(word[0])
         letters[slice(*word.span())] = read if same_length else [read, *[""] * (len(word[0]) - 1)]
     start = 0
-    for run, element, place in pieces:
+    for run, element, place in fragments:
         written, start = "".join(letters[start : start + len(run.text)]), start + len(run.text)
         if place in ("text", "tail"):
             setattr(element, place, written)

@@ -1,7 +1,4 @@
-"""Finds the connected shapes of ink on a mask.
-
-A mask is a grey picture whose pixels are zero where there is no ink.
-"""
+"""Finds the connected shapes of ink on a mask."""
 
 import re
 from bisect import bisect_left

@@ -1,9 +1,6 @@
 """Works out what storing an import would do.
 
 The slow steps run in a child process, and only after their input has changed.
-
-The `target` is the stored session that it replaces, and the `lender` the one whose people it
-reuses. `before` is the target, or else the council's current session.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -260,11 +260,11 @@ def _with_form_values(request: PageRequest, work: ImportState) -> ImportState:
 
 
 def _apply_action(request: PageRequest, work: ImportState) -> ImportState:
-    action, subject = parse_action(request.form)
+    action, target = parse_action(request.form)
     if action == "forget":
         memory(request).forget(reused_signatures(work.placed.reading.review))
     # Only the last file can go: the ids of rows count the files before theirs.
-    if action == "remove" and subject == str(len(work.files)) and work.files[:-1]:
+    if action == "remove" and target == str(len(work.files)) and work.files[:-1]:
         work = read_again(request, replace(work, files=work.files[:-1]))
         if (review := work.placed.reading.review).rows:
             return replace(work, decisions=prune_decisions(work.decisions, review))

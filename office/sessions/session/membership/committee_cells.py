@@ -23,7 +23,7 @@ _POST_AT_EDGE = re.compile(rf"^({_POST})( ban)?\b|(?<!thanh)(?<!moi) ({_POST})( 
 _FILLER = re.compile(r"\b((khong )?chuyen trach|kiem nhiem)\b|^(khong( co| tham gia)?|0)$")
 # A name may contain these too: `Ban Văn hóa, Xã hội`.
 _SEPARATOR = re.compile(r"([()]|(?:(?:[,\n/:+&–—-]|\bkiêm\b(?! nhiệm)|\bvà\b) *)+)", re.I)
-_MAX_NAME_PIECES = 5
+_MAX_NAME_FRAGMENTS = 5
 
 
 class Entry(NamedTuple):
@@ -50,14 +50,14 @@ def split_post(written: str) -> tuple[str, str]:
 
 def _entries(text: str, bodies: Mapping[str, str], council: str) -> Iterator[Entry]:
     """Yield the entries of one part of a cell. Adjacent unknown words make a single entry."""
-    pieces = _SEPARATOR.split(text)  # words and separators in turn
+    fragments = _SEPARATOR.split(text)  # words and separators in turn
     start = 0
     unread = ""
-    while start < len(pieces):
-        end, committee = _longest_name(pieces, start, bodies, council)
-        written = "".join(pieces[start:end])
+    while start < len(fragments):
+        end, committee = _longest_name(fragments, start, bodies, council)
+        written = "".join(fragments[start:end])
         post, name = split_post(written)
-        before = pieces[start - 1] if start else ""
+        before = fragments[start - 1] if start else ""
         start = end + 1
         is_unread = bool(name) and not committee
         if unread and (not is_unread or post or normalize_text(written).startswith("ban ")):
@@ -72,14 +72,14 @@ def _entries(text: str, bodies: Mapping[str, str], council: str) -> Iterator[Ent
 
 
 def _longest_name(
-    pieces: list[str], start: int, bodies: Mapping[str, str], council: str
+    fragments: list[str], start: int, bodies: Mapping[str, str], council: str
 ) -> tuple[int, str]:
-    """Return where the committee named from `start` on ends, or else the end of one piece."""
+    """Return where the committee named from `start` on ends, or else the end of one fragment."""
     result = start + 1, ""
-    for last in range(start, len(pieces), 2)[:_MAX_NAME_PIECES]:
-        if not split_post(pieces[last])[1]:
+    for last in range(start, len(fragments), 2)[:_MAX_NAME_FRAGMENTS]:
+        if not split_post(fragments[last])[1]:
             break
-        name = split_post("".join(pieces[start : last + 1]))[1]
+        name = split_post("".join(fragments[start : last + 1]))[1]
         if committee := committee_named(name, bodies, council):
             result = last + 1, committee
         if "hdnd" in name:  # whatever follows would pass as the council's name

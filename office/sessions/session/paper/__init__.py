@@ -1,1 +1,5 @@
-"""Printed sheets for when the screens fail, and the entry of counts made on paper."""
+"""Printed sheets for when the screens fail, and the entry of counts made on paper.
+
+A sheet is one printout. `vote.sheet` is the list of names of a personnel ballot, that is of an
+election or a confidence vote.
+"""

@@ -46,10 +46,10 @@ def minutes_of(
         *form_blocks(vote, language),
         *_board(meeting, vote, say),
         Paragraph(say("figures"), Style.HEADING),
-        *fact_lines(_ballot_lines(figures, counted, say, hands=hands)),
+        *fact_lines(_ballot_rows(figures, counted, say, hands=hands)),
         *fact_lines(unreached_rows(unreached, language)),
         Paragraph(say("result"), Style.HEADING),
-        *fact_lines(_result_lines(figures, counted, say, language)),
+        *fact_lines(_result_rows(figures, counted, say, language)),
         Paragraph(_verdict(vote, figures, language)),
         *box_blocks(meeting, vote, language),
         Paragraph(say("closing")),
@@ -92,7 +92,7 @@ def _box(vote: Vote) -> Counted | None:
     return Counted(issued=issued, returned=sum(counts.values()), **counts)
 
 
-def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: bool) -> _Rows:
+def _ballot_rows(figures: Figures, counted: Counted | None, t: _Say, *, hands: bool) -> _Rows:
     rows = [(t("total"), t("delegates", count=figures.total)),
             (t("present"), t("delegates", count=figures.present or DOTS))]  # fmt: skip
     if not hands:
@@ -103,7 +103,7 @@ def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: 
     return tuple(rows)
 
 
-def _result_lines(figures: Figures, counted: Counted | None, t: _Say, language: str) -> _Rows:
+def _result_rows(figures: Figures, counted: Counted | None, t: _Say, language: str) -> _Rows:
     values = [(key, _count_of(counted, key)) for key in _CHOICES]
     rows = [
         (

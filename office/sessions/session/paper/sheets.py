@@ -1,8 +1,4 @@
-"""Builds the printed sheets: attendance, named vote, ballots, counting records and annexes.
-
-A sheet here is one printout, chosen by its key. `vote.sheet` is something else: the list of names
-of an election or a confidence vote.
-"""
+"""Builds the printed sheets: attendance, named vote, ballots, counting records and annexes."""
 
 from msgspec import Struct
 from msgspec.structs import replace

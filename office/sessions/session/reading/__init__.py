@@ -2,6 +2,9 @@
 
 Where a file is unclear, the reader assumes the likely answer and adds a question for the clerk to
 the `Review`, which the import's preview shows. `Decisions` are the clerk's answers and corrections.
+
+A block is one table of a file. Of a row, `key` is its name or title, `why` the reason why it is
+left out, `wanted` says that the clerk keeps it, and `across` that one text spans several columns.
 """
 
 from typing import TYPE_CHECKING

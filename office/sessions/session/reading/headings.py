@@ -44,17 +44,17 @@ SCHEMA = msgspec.json.decode((_FOLDER / "tables.json").read_bytes(), type=Schema
 
 
 @cache
-def _choices(subject: str) -> dict[str, str]:
-    wording: Wording = getattr(WORDINGS, subject)
+def _choices(wording_name: str) -> dict[str, str]:
+    wording: Wording = getattr(WORDINGS, wording_name)
     return {normalize_text(name): key for key in wording for name in (key, *wording[key])}
 
 
-def choose(subject: str, text: str) -> str | None:
+def choose(wording_name: str, text: str) -> str | None:
     """Return the key that a text spells exactly, or None.
 
-    `subject` names the list of spellings: "kinds", "roles", "duties" or "sexes".
+    `wording_name` names the list of spellings: "kinds", "roles", "duties" or "sexes".
     """
-    return _choices(subject).get(normalize_text(text))
+    return _choices(wording_name).get(normalize_text(text))
 
 
 def guess_item_kind(text: str) -> str | None:

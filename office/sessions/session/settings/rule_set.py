@@ -1,6 +1,6 @@
 """All that a body decides about its meetings, and how a meeting's copy differs from it.
 
-A citation is the legal basis shown for a setting or a refusal, which is its subject. Rules and
+A citation is the legal basis shown for a setting or a refusal, which is its target. Rules and
 citations have versions, by the day on which they take effect.
 """
 
@@ -38,8 +38,8 @@ def flatten_rules(content: Mapping[str, Any]) -> dict[str, str]:
         parts = share, rule.get("base"), rule.get("name"), rule.get("citation")
         name = f"rule:{rule['id']} {rule.get('effective_from', '')}".strip()
         flat[name] = ", ".join(filter(None, parts))
-    for subject, versions in content.get("citations", {}).items():
-        flat[f"citation:{subject}"] = json.dumps(versions, ensure_ascii=False)
+    for target, versions in content.get("citations", {}).items():
+        flat[f"citation:{target}"] = json.dumps(versions, ensure_ascii=False)
     return flat
 
 
@@ -85,17 +85,17 @@ class RuleSet(Struct, frozen=True):
             yield ChangeSettings(changes=changes)
         if differences.rules:
             yield ChangeRules(rules=wanted.rules)
-        for subject in differences.citations:
-            texts = wanted._citation_texts(subject)
-            for day in _differing(self._citation_texts(subject), texts):
+        for target in differences.citations:
+            texts = wanted._citation_texts(target)
+            for day in _differing(self._citation_texts(target), texts):
                 citation = Citation(texts.get(day, ""), day)
-                yield ChangeSettings(changes={}, citations={subject: citation})
+                yield ChangeSettings(changes={}, citations={target: citation})
 
     def _rule_versions(self) -> dict[tuple[str, str], Rule]:
         return {(rule.id, rule.effective_from): rule for rule in self.rules}
 
-    def _citation_texts(self, subject: str) -> dict[str, str]:
-        return {entry.effective_from: entry.text for entry in self.citations.get(subject, ())}
+    def _citation_texts(self, target: str) -> dict[str, str]:
+        return {entry.effective_from: entry.text for entry in self.citations.get(target, ())}
 
 
 def _differing[K, V](first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:

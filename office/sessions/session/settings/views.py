@@ -99,11 +99,11 @@ def drop_rule(request: PageRequest) -> Response:
 def cite(request: PageRequest) -> Response:
     scope = get_scope(request)
     form = request.form
-    subject = form.get("subject", "")
+    target = form.get("subject", "")
     try:
         citation = Citation(form.get("text", ""), to_iso_date(form.get("effective_from", "")))
         reason = form.get("reason", "")
-        scope.run(ChangeSettings(changes={}, citations={subject: citation}, reason=reason))
+        scope.run(ChangeSettings(changes={}, citations={target: citation}, reason=reason))
     except UserError as error:
         return _page(request, scope, error, "citations")
     return _saved(request, scope, "citations")
@@ -156,7 +156,7 @@ def _page(
         ),
         room=compare_days_off(request, meeting.settings.days_off),
         from_calendar="calendar" in request.query,
-        rules=voting_rules.rule_lines(meeting, calculator.total),
+        rules=voting_rules.rule_rows(meeting, calculator.total),
         laws=sorted(OF_THE_LAW),
         bases=tuple(Base),
         cited={line.key: line for line in (*table.settings, *table.grounds)},

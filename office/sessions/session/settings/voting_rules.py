@@ -25,7 +25,7 @@ NAME, CITATION = 200, 500
 MOST = 1000
 
 
-class RuleLine(Struct, frozen=True):
+class RuleRow(Struct, frozen=True):
     """One version of a voting rule on the page.
 
     `own` says that it is not the law's. `needed` is the number of votes that it asks for, or None
@@ -38,11 +38,11 @@ class RuleLine(Struct, frozen=True):
     needed: int | None
 
 
-def rule_lines(meeting: Meeting, total: int) -> tuple[RuleLine, ...]:
+def rule_rows(meeting: Meeting, total: int) -> tuple[RuleRow, ...]:
     in_force = (*rules_of(meeting), *consequence_rules_of(meeting))
     laws = (law for law in (*RULES, *CONSEQUENCES) if law not in meeting.rules)
     return tuple(
-        RuleLine(
+        RuleRow(
             as_counted(rule),
             rule in meeting.rules,
             as_counted(rule) in in_force,

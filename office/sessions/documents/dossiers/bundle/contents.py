@@ -73,8 +73,10 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     wanted = findable(office) & (documents.c.session == order.session)
     wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")
     wanted &= ~of_withdrawn_business()
-    papers = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
-    digests = {digest for paper in papers for digest in (paper.latest.pdf, paper.latest.source)}
+    filed = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
+    digests = {
+        digest for document in filed for digest in (document.latest.pdf, document.latest.source)
+    }
     stored = {
         file.digest: file
         for some in chunked(digests)
@@ -83,7 +85,9 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
         )
     }
     members = (
-        member for paper in papers for member in _members_of_version(stored, order, paper.latest)
+        member
+        for document in filed
+        for member in _members_of_version(stored, order, document.latest)
     )
     return sorted(members, key=lambda member: member.path)
 

@@ -1,8 +1,8 @@
 """Reads kind, number, date, title and author off the head of a first page.
 
-The anchor is the line that names the kind of paper, such as "TỜ TRÌNH", or a letter's "V/v" line.
-The letterhead stands above it and the title below. `GRID` is the page's width and height. Patterns
-match text in lower case without diacritics.
+The anchor is the line that names the kind of document, such as "TỜ TRÌNH", or a letter's "V/v"
+line. The letterhead stands above it and the title below. `GRID` is the page's width and height.
+Patterns match text in lower case without diacritics.
 """
 
 import re
@@ -40,7 +40,7 @@ class Guess[Value](NamedTuple):
 
 
 class Heading(NamedTuple):
-    """The facts that a first page gives. `attached_to` is the paper that an annex names."""
+    """The facts that a first page gives. `attached_to` is the document that an annex names."""
 
     kind: Guess[Kind]
     number: Guess[str]
@@ -251,7 +251,7 @@ def _body(head: Sequence[TextLine], anchor: TextLine | None) -> Guess[str]:
 
 
 def _attached(head: Sequence[TextLine]) -> str:
-    """Return the words "kèm theo …" by which an annex names its paper, or "" if there are none."""
+    """Return the words "kèm theo …" by which an annex names its document, or else ""."""
     for at, line in enumerate(head):
         if line.starts(_ATTACHED):
             return " ".join(text_line.text for text_line in head[at : at + 3]).partition(")")[0]

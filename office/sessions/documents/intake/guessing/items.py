@@ -1,4 +1,4 @@
-"""Finds the items of an agenda that a paper may belong to, by the rare words they share."""
+"""Finds the items of an agenda that a document may belong to, by the rare words they share."""
 
 import re
 from collections import Counter
@@ -60,7 +60,7 @@ def offers(
 ) -> list[Offer]:
     """Return the likeliest items, the best first.
 
-    `numbers` gives the item of each filed paper's number, `placed` the item that the path names.
+    `numbers` gives the item of each filed document's number, `placed` the item that the path names.
     """
     results = _by_words(heading, name, agenda)
     cited = number_in(heading.attached_to)

@@ -1,4 +1,4 @@
-"""How Vietnamese papers name their kinds and authors, in lower case and without marks."""
+"""How Vietnamese documents name their kinds and authors, in lower case and without marks."""
 
 import re
 

@@ -1,6 +1,6 @@
 """Removes from a PDF's pictures their cameras' notes and the parts that are cropped away.
 
-A picture that is shown whole keeps every pixel. A view says which part of a picture is shown.
+A picture that is shown whole keeps every pixel.
 """
 
 import re

@@ -9,7 +9,7 @@ from office.sessions.documents.dossiers.rules import (
     VersionStatus,
     compute_status,
     is_for_voters,
-    missing_paper,
+    missing_document,
     next_act,
 )
 from office.sessions.documents.rules import Kind
@@ -34,11 +34,11 @@ def test_each_is_offered_their_own_next_step() -> None:
 
 
 def test_a_resolution_needs_its_draft_and_a_report_any_paper() -> None:
-    assert missing_paper(ItemKind.VOTE, [Kind.ANNEX], resolves=True) is Kind.DRAFT_RESOLUTION
-    assert missing_paper(ItemKind.VOTE, [Kind.DRAFT_RESOLUTION], resolves=True) is None
-    assert missing_paper(ItemKind.REPORT, [], resolves=False) is Kind.REPORT
-    assert missing_paper(ItemKind.REPORT, [Kind.OTHER], resolves=False) is None
-    assert missing_paper(ItemKind.OPENING, [], resolves=False) is None
+    assert missing_document(ItemKind.VOTE, [Kind.ANNEX], resolves=True) is Kind.DRAFT_RESOLUTION
+    assert missing_document(ItemKind.VOTE, [Kind.DRAFT_RESOLUTION], resolves=True) is None
+    assert missing_document(ItemKind.REPORT, [], resolves=False) is Kind.REPORT
+    assert missing_document(ItemKind.REPORT, [Kind.OTHER], resolves=False) is None
+    assert missing_document(ItemKind.OPENING, [], resolves=False) is None
 
 
 @pytest.mark.parametrize(

@@ -78,7 +78,7 @@ def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers:
         filed = papers_where(connection, documents.c.item == "3")
     hall = Voting().here(PRESENT_80)
     item = hall.meeting.items["3"]
-    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+    folder = Folder(id="3", item=item, number=3, documents=filed, withheld="", missing=None)
 
     def seen() -> tuple[int, list[str]]:
         open_steps = [step.name for step in timeline_of(hall.meeting, folder) if not step.done]
@@ -99,7 +99,7 @@ def test_a_decided_draft_is_called_sent_to_the_delegates_only_if_it_is_for_all(
     hall = Voting().here(PRESENT_80)
     hall.opened(item="3").pressed(PRESENT_80).closed().declared()
     item = hall.meeting.items["3"]
-    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+    folder = Folder(id="3", item=item, number=3, documents=filed, withheld="", missing=None)
     assert timeline_of(hall.meeting, folder)[-2][:2] == (step, True)
 
 
@@ -112,7 +112,7 @@ def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) 
     papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION)
     with papers.office.connect() as connection:
         filed = papers_where(connection, documents.c.item == "3")
-    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+    folder = Folder(id="3", item=item, number=3, documents=filed, withheld="", missing=None)
 
     hall.named("ct", "An").listed()
     hall.asked(replace(hall.ballot("ct"), item="3")).let_open().result(y=60)

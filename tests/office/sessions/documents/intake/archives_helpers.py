@@ -14,13 +14,13 @@ def unpacked(folder: Path, content: bytes, **settings: int) -> dict[str, bytes |
     """Return each file's content, or the reason why there is none."""
     unpacking = Unpacker(Settings(data_dir=folder, files_spare_mb=0, **settings), len(content))
     found, places = {}, set()
-    for piece in unpacking.pieces(Piece("u", "gửi.zip", len(content), io.BytesIO(content))):
-        assert piece.place not in places
-        places.add(piece.place)
-        if isinstance(piece.content, UserError):
-            found[piece.name] = piece.content.reason
+    for member in unpacking.unpack(Piece("u", "gửi.zip", len(content), io.BytesIO(content))):
+        assert member.place not in places
+        places.add(member.place)
+        if isinstance(member.content, UserError):
+            found[member.name] = member.content.reason
         else:
-            piece.content.seek(0)
-            found[piece.name] = piece.content.read()
+            member.content.seek(0)
+            found[member.name] = member.content.read()
     assert not list(folder.iterdir())
     return found
