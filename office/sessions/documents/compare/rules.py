@@ -22,8 +22,6 @@ Pair = tuple[Clause | None, Clause | None]
 
 
 class Fate(StrEnum):
-    """What became of a clause between the old and the new version."""
-
     SAME = auto()
     RENUMBERED = auto()
     CHANGED = auto()
@@ -78,7 +76,6 @@ def compare(old: Sequence[Clause], new: Sequence[Clause]) -> list[ClauseDiff]:
 
 
 def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
-    """Yield the clauses in pairs, with None on the side that lacks one."""
     was, now = ([(clause.place.level, clause.text) for clause in side] for side in (old, new))
     for tag, a, b, c, d in SequenceMatcher(None, was, now, autojunk=False).get_opcodes():
         gap = old[a:b], new[c:d]
@@ -86,7 +83,6 @@ def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
 
 
 def _paired(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
-    """Pair a stretch of differing clauses by likeness, and yield the others alone."""
     a = c = 0
     for b, d in _best_partners(old, new):
         yield from ((was, None) for was in old[a:b])
@@ -136,7 +132,6 @@ def _diff_clause(
 
 
 def _fate(old: Clause | None, new: Clause | None) -> Fate:
-    """Return what became of a clause that has not moved."""
     if old is None or new is None:
         return Fate.ADDED if new else Fate.REMOVED
     if old.text != new.text:
@@ -145,7 +140,7 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
 
 
 def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
-    """Return both texts in pieces, each marked if the other text lacks it."""
+    """Return both texts in fragments, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
     steps = matched_stretches(old, new)
@@ -177,9 +172,10 @@ def matched_stretches(old: str, new: str) -> list[tuple[str, str, bool]]:
     ]
 
 
-def _tidied(pieces: list[Piece]) -> list[Piece]:
+def _tidied(fragments: list[Piece]) -> list[Piece]:
     """Leave the space before a marked stretch unmarked, and drop what is empty."""
     parts = (
-        ((text[: -len(text.lstrip())], False), (text.lstrip(), marked)) for text, marked in pieces
+        ((text[: -len(text.lstrip())], False), (text.lstrip(), marked))
+        for text, marked in fragments
     )
-    return [piece for both in parts for piece in both if piece[0]]
+    return [fragment for both in parts for fragment in both if fragment[0]]

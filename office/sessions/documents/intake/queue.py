@@ -1,8 +1,4 @@
-"""Loads the files that were handed in for a session, by their stage.
-
-Such a file is called an arrival, and its stage says how far it has got, from being read to being
-filed. A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Loads the files that were handed in for a session, by their stage."""
 
 from collections import Counter
 from typing import Any
@@ -33,7 +29,7 @@ STAGE = case(
 )
 
 
-class Arrival(IntakeFile, frozen=True):
+class IntakeDetails(IntakeFile, frozen=True):
     """A file with its current stage and its rendition's facts. A refused one has no rendition."""
 
     pages: int | None
@@ -43,7 +39,6 @@ class Arrival(IntakeFile, frozen=True):
 
     @property
     def rendition_id(self) -> int:
-        """The rendition of a file that was not refused."""
         assert self.rendition is not None  # only a refused file has none
         return self.rendition
 
@@ -59,12 +54,10 @@ class PendingUpload(Record, frozen=True):
 
 
 def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
-    """Return the condition that a file belongs to a session and is in one of these stages."""
     return (arrivals.c.session == session) & STAGE.in_(stages)
 
 
-def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
-    """Return the files that meet a condition, oldest first, with what their renditions say."""
+def select_files(condition: ColumnElement[bool]) -> Select[Any]:
     columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
     name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
     result = renditions.c["pages", "remarks", "source", "pdf"]
@@ -72,18 +65,15 @@ def select_arrivals(condition: ColumnElement[bool]) -> Select[Any]:
     return listed.where(condition).order_by(arrivals.c.id)
 
 
-def list_arrivals(connection: Connection, condition: ColumnElement[bool]) -> list[Arrival]:
-    """Return the files that meet a condition on `WITH_RENDITION`, oldest first."""
-    return fetch_all(connection, Arrival, select_arrivals(condition))
+def list_files(connection: Connection, condition: ColumnElement[bool]) -> list[IntakeDetails]:
+    return fetch_all(connection, IntakeDetails, select_files(condition))
 
 
-def find_arrival(connection: Connection, condition: ColumnElement[bool]) -> Arrival | None:
-    """Return the oldest file that meets a condition on `WITH_RENDITION`."""
-    return fetch_first(connection, Arrival, select_arrivals(condition).limit(1))
+def find_file(connection: Connection, condition: ColumnElement[bool]) -> IntakeDetails | None:
+    return fetch_first(connection, IntakeDetails, select_files(condition).limit(1))
 
 
 def count_by_stage(connection: Connection, session: int) -> Counter[str]:
-    """Return how many files are in each stage."""
     return Counter(
         connection.scalars(select(STAGE).select_from(WITH_RENDITION).where(of_session(session)))
     )
@@ -94,7 +84,6 @@ def of_session(session: int) -> ColumnElement[bool]:
 
 
 def retained_renditions(session: int) -> Select[Any]:
-    """Select the renditions of a session's files that are in review, filed or set aside."""
     condition = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
     return select(arrivals.c.rendition).select_from(WITH_RENDITION).where(condition).correlate(None)
 
@@ -107,8 +96,7 @@ def active_versions(session: int) -> Select[Any]:
     return select_versions((documents.c.session == session) & (versions.c.state != State.WITHDRAWN))
 
 
-def why_of(file: Arrival) -> Remark:
-    """Return why a file was refused, failed or was erased, or what is doubtful about it."""
+def why_of(file: IntakeDetails) -> Remark:
     reason = file.why
     if file.stage in (Stage.FAILED, Stage.ERASED):
         assert file.remarks  # failing and erasing both store their reason
@@ -121,7 +109,6 @@ def intake_path(session: object) -> str:
 
 
 def arriving_uploads(connection: Connection, session: int) -> list[PendingUpload]:
-    """Return the uploads that are whole and wait for the worker."""
     whole = select(uploads).join(jobs, jobs.c.id == uploads.c.job).where(jobs.c.state.in_(ACTIVE))
     here = uploads.c.page == f"{intake_path(session)}/uploads"
     return fetch_all(

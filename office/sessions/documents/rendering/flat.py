@@ -1,8 +1,4 @@
-"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting.
-
-A flat OpenDocument is a single XML file. TCVN3 and VNI are old Vietnamese encodings, which are
-recognised by the names of their fonts.
-"""
+"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting."""
 
 import re
 from collections.abc import Iterator
@@ -25,7 +21,7 @@ _WORD = re.compile(r"\S+")
 _SYMBOLS = {0xF000 + code: code for code in range(0x20, 0x100)}  # old fonts may pose as symbols
 
 
-class Piece(NamedTuple):
+class Fragment(NamedTuple):
     """A stretch of text.
 
     `place` is "text", "tail" or an attribute of its element, and empty for a space.
@@ -41,12 +37,12 @@ def retype(source: IO[bytes], target: IO[bytes]) -> None:
     source.seek(0)
     tree = etree.parse(source, etree.XMLParser(huge_tree=True, resolve_entities=False))
     fonts = Fonts(tree)
-    texts = [[*_pieces(paragraph, fonts)] for paragraph in tree.iter(*PARAGRAPHS)]
+    texts = [[*_fragments(paragraph, fonts)] for paragraph in tree.iter(*PARAGRAPHS)]
     texts += _labels(tree)
-    passages = [Passage(tuple(piece.run for piece in pieces)) for pieces in texts]
+    passages = [Passage(tuple(fragment.run for fragment in fragments)) for fragments in texts]
     converted = to_unicode(passages)
-    for pieces, passage in zip(texts, passages, strict=True):
-        _write(pieces, converted[passage].text)
+    for fragments, passage in zip(texts, passages, strict=True):
+        _write(fragments, converted[passage].text)
     for cell in tree.iter(f"{TABLE}table-cell"):
         if cell.attrib.pop(f"{OFFICE}string-value", None) is not None:
             cell.attrib.pop(f"{TABLE}formula", None)  # it would bring the old text back
@@ -55,8 +51,6 @@ def retype(source: IO[bytes], target: IO[bytes]) -> None:
 
 
 class Fonts:
-    """Finds the font of an element through its styles and those of what holds it."""
-
     def __init__(self, tree: Element) -> None:
         self._styles = {style.get(f"{STYLE}name"): style for style in tree.iter(f"{STYLE}style")}
         defaults = tree.iter(f"{STYLE}default-style")
@@ -68,7 +62,6 @@ class Fonts:
         self._columns: dict[Element, list[str]] = {}
 
     def of(self, element: Element) -> str:
-        """Return the name of the font in which an element's text is set, or the default font."""
         for holder in (element, *element.iterancestors()):
             names = [name for key in _NAMING if (name := holder.get(key))]
             if not names and holder.tag == f"{TABLE}table-cell":
@@ -78,7 +71,6 @@ class Fonts:
         return self._default
 
     def _of_style(self, name: str) -> str:
-        """Return the font that a style sets or inherits, or ""."""
         for _ in range(50):  # styles may inherit in a circle
             if (style := self._styles.get(name)) is None:
                 break
@@ -88,7 +80,6 @@ class Fonts:
         return ""
 
     def _column_style(self, cell: Element) -> list[str]:
-        """Return the default cell style of a cell's column, as a list of at most one name."""
         table = next(cell.iterancestors(f"{TABLE}table"))
         if table not in self._columns:
             self._columns[table] = [
@@ -101,47 +92,44 @@ class Fonts:
 
 
 def _repeats(element: Element) -> int:
-    """Return for how many columns a cell or column element stands."""
     return int(element.get(f"{TABLE}number-columns-repeated", 1))
 
 
 def _font_in(style: Element) -> str:
-    """Return the font that a style itself sets, or ""."""
     for properties in style.iterchildren(f"{STYLE}text-properties"):
         name: str = properties.get(FAMILIES[0]) or properties.get(f"{STYLE}font-name", "")
         return re.sub(r"\d+$", "", name.strip("'"))  # a second face of one font is numbered
     return ""
 
 
-def _pieces(element: Element, fonts: Fonts) -> Iterator[Piece]:
+def _fragments(element: Element, fonts: Fonts) -> Iterator[Fragment]:
     """Yield a paragraph's own text; that of its frames and notes has paragraphs of its own."""
     font = fonts.of(element)
     letters = _SYMBOLS if encoding_of(font) else {}
     if element.text:
-        yield Piece(Run(element.text.translate(letters), font), element, "text")
+        yield Fragment(Run(element.text.translate(letters), font), element, "text")
     for child in element:
         if child.tag in SPACES:
-            yield Piece(Run(" ", font))
+            yield Fragment(Run(" ", font))
         elif str(child.tag).startswith(TEXT) and child.tag != f"{TEXT}note":
-            yield from _pieces(child, fonts)
+            yield from _fragments(child, fonts)
         if child.tail:
-            yield Piece(Run(child.tail.translate(letters), font), child, "tail")
+            yield Fragment(Run(child.tail.translate(letters), font), child, "tail")
 
 
-def _labels(tree: Element) -> Iterator[list[Piece]]:
-    """Yield the words of automatic numbers, such as "Điều"."""
+def _labels(tree: Element) -> Iterator[list[Fragment]]:
     for level in tree.iter(f"{TEXT}list-level-style-number", f"{TEXT}outline-level-style"):
         for key, value in level.items():
             if key.endswith(("}num-prefix", "}num-suffix", "}num-list-format")):
-                yield [Piece(Run(value), level, key)]
+                yield [Fragment(Run(value), level, key)]
 
 
-def _write(pieces: list[Piece], text: str) -> None:
-    """Write converted text back into its pieces.
+def _write(fragments: list[Fragment], text: str) -> None:
+    """Write converted text back into its fragments.
 
-    A changed word goes into the piece where it begins, because one letter may lie in two.
+    A changed word goes into the fragment where it begins, because one letter may lie in two.
     """
-    raw_value = "".join(piece.run.text for piece in pieces)
+    raw_value = "".join(fragment.run.text for fragment in fragments)
     letters, old, new = list(raw_value), list(_WORD.finditer(raw_value)), _WORD.findall(text)
     if len(old) != len(new):  # a soft hyphen that stood alone is gone
         old = [word for word in old if word[0].strip("\xad")]
@@ -149,7 +137,7 @@ def _write(pieces: list[Piece], text: str) -> None:
         same_length = len(read) == len(word[0])
         letters[slice(*word.span())] = read if same_length else [read, *[""] * (len(word[0]) - 1)]
     start = 0
-    for run, element, place in pieces:
+    for run, element, place in fragments:
         written, start = "".join(letters[start : start + len(run.text)]), start + len(run.text)
         if place in ("text", "tail"):
             setattr(element, place, written)
@@ -158,7 +146,6 @@ def _write(pieces: list[Piece], text: str) -> None:
 
 
 def _replace_fonts(tree: Element) -> None:
-    """Replace each old Vietnamese font in the styles by a similar Unicode font."""
     for element in tree.iter(f"{STYLE}font-face", f"{STYLE}text-properties"):
         for key in FAMILIES:
             if encoding_of(name := element.get(key, "").strip("'")):
