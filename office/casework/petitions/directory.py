@@ -1,8 +1,7 @@
 """Turns the names of a place, a body and a field into a petition's columns.
 
-The place is the voters' commune. A body is an agency that answers petitions. A field is a policy
-area, such as transport. A unit is an entry in the office's list of organizations, and a key is a
-name normalized for comparison.
+A unit is an entry in the office's list of organizations, and a key is a name normalized for
+comparison.
 """
 
 import re
@@ -50,10 +49,9 @@ class Directory:
         self._bodies = {
             body_key(name): row for name, row in self.short_names.items()
         } | self._bodies
-        self.fields = {normalize_text(subject.name): subject for subject in subjects(connection)}
+        self.fields = {normalize_text(field.name): field for field in subjects(connection)}
 
     def place(self, raw_value: str, day: date, district: str = "") -> Values:
-        """Return the columns `commune`, `place` and `district` for a place's name on a day."""
         commune = self.places.find(raw_value, day, district)
         place = commune.title if commune else raw_value
         return {"commune": commune and commune.id, "place": place, "district": district}
@@ -74,23 +72,22 @@ class Directory:
 
         The text is returned unchanged unless exactly one field has that part.
         """
-        names = (subject.name for subject in self.fields.values())
+        names = (field.name for field in self.fields.values())
         matches = [
             name for name in names if field_key(raw_value) in map(field_key, name.split(","))
         ]
         return matches[0] if raw_value and len(matches) == 1 else raw_value
 
     def field(self, raw_value: str) -> Values:
-        """Return the columns for a field's name and for the committee that supervises it."""
-        subject = self.fields.get(normalize_text(raw_value))
+        field = self.fields.get(normalize_text(raw_value))
         committee = None
-        if subject:
-            by_name = self._bodies.get(body_key(subject.committee))
-            committee = self.units.get(subject.committee_unit or 0, by_name)
+        if field:
+            by_name = self._bodies.get(body_key(field.committee))
+            committee = self.units.get(field.committee_unit or 0, by_name)
         if for_delegation():  # it evaluates its answers itself
             committee = None
         return {
-            "field": subject.name if subject else raw_value,
+            "field": field.name if field else raw_value,
             "committee": committee.name if committee else "",
             "committee_unit": committee and committee.id,
         }
@@ -142,7 +139,6 @@ def spelled_out(key: str, known: Iterable[str]) -> str:
 
 
 def _with_province(key: str, province: str) -> list[str]:
-    """Return the keys that a body would have with the province's name added."""
     levels = (" tinh", " thanh pho")
     if key.startswith("so "):
         return [key + level + province for level in levels]

@@ -21,14 +21,13 @@ from office.sessions.meetings.permissions import organized_bodies
 
 
 def index(request: PageRequest) -> Response:
-    """Show a delegate's home page."""
     # A module may be off, and somebody may be a delegate in one session only.
     may_open = partial(may_see, request.site, request.user)
     questions, unavailable = own_questions(request)
     may_ask = may_open(f"{OWN_PATH}/new")
     written = asked_by(request) if may_ask else []
     documents = queries.unread_documents(request)
-    with_papers = queries.meetings_with_papers(request)
+    with_documents = queries.meetings_with_documents(request)
     to_appraise = queries.files_to_appraise(request)
     counts = constituency_counts(request) if may_open(VOTERS) else None
     opinions = (
@@ -44,7 +43,7 @@ def index(request: PageRequest) -> Response:
         events=queries.next_events(request),
         link_to=partial(link_to, request),
         documents=documents,
-        with_papers=with_papers,
+        with_documents=with_documents,
         to_appraise=to_appraise,
         questions=questions,
         unavailable=unavailable,
@@ -59,7 +58,6 @@ def index(request: PageRequest) -> Response:
 
 
 def waiting(request: PageRequest) -> Response:
-    """Return the user's to-dos as JSON, for the tablet."""
     todos = queries.todos(request)
     return json_response(
         [{"title": todo.title, "path": todo.path, "act": todo.act} for todo in todos]

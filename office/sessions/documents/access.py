@@ -1,11 +1,4 @@
-"""Decides who may read which version. Lists, pages, search and exports all use these conditions.
-
-`SHELF` joins each version to its document and to its rendition, the pages made from its file. To
-issue a version is to release it to its readers. A body is a committee or another part of the
-council that holds its own meetings. To appraise a draft is to examine it in a committee before the
-council's session. A version is withheld if its agenda item is a state secret, or if it is closed
-business (`closed.py`).
-"""
+"""Decides who may read which version. Lists, pages, search and exports all use these conditions."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -66,7 +59,7 @@ MEMBERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING})  # all sess
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited to
 READERS = InAnySession(KEEPERS | MEMBERS | GUESTS)
 
-# Selects `document` and `reason` of the papers whose business was withdrawn, such as a draft's.
+# Selects `document` and `reason` of the documents whose business was withdrawn, such as a draft's.
 # Their readers lose them for as long as it stays so. The office keeps them.
 WITHDRAWN_BUSINESS: Hook[Select[*tuple[Any, ...]]] = Hook()
 # Returns a query for `file` (a digest) and `reason` of files that were handed in and then rejected.
@@ -93,7 +86,7 @@ _FROM_DRAFTING_BODY = exists().where(
     _MAIN.c.body == documents.c.body,
     _MAIN.c.body != "",
 )
-# The condition on `SHELF` that a version belongs to the papers that a committee appraises.
+# The condition on `SHELF` that a version belongs to the documents that a committee appraises.
 IN_FILE = and_(
     documents.c.item != "",
     documents.c.kind.in_(FILE_KINDS)
@@ -111,8 +104,6 @@ IN_FILE = and_(
 
 
 class Reader(Struct, frozen=True, kw_only=True):
-    """A person who reads documents, with their roles and what is withheld from them."""
-
     person: str
     roles: frozenset[Role]
     session: int | None = None  # the one being looked at
@@ -131,7 +122,6 @@ class Reader(Struct, frozen=True, kw_only=True):
         return hash((self.person, self.session))
 
     def sessions_as(self, roles: frozenset[Role]) -> list[int]:
-        """Return the sessions in which the reader has one of these roles."""
         held = self.by_session or {self.session or 0: self.roles}
         return [number for number, held_roles in held.items() if held_roles & roles]
 
@@ -176,7 +166,7 @@ def reader_of(request: PageRequest) -> Reader:
 
 
 def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
-    """Return whether these roles in a body's meeting give access to the unissued papers that the
+    """Return whether these roles in a body's meeting give access to the unissued documents that the
     body appraises.
     """
     kinds = {body.kind for body in host.bodies} if host else set()
@@ -196,7 +186,6 @@ def _rejected_renditions() -> list[Subquery]:
 
 @cached_sql
 def of_rejected_file() -> ColumnElement[bool]:
-    """Return the condition that a version is unissued, and its file has been rejected."""
     listed = (versions.c.rendition.in_(select(rows.c.id)) for rows in _rejected_renditions())
     return versions.c.state.not_in((State.ISSUED, State.WITHDRAWN)) & or_(false(), *listed)
 

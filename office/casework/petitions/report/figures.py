@@ -1,9 +1,7 @@
 """Counts petitions for the report.
 
 A figure is one count. It is defined by filters of the list of petitions, so that it can link to
-exactly its rows. A dimension is a column to count by. A round is the series of meetings with voters
-before or after one session. A petition is counted unless it was merged, split or moved to the
-register of letters.
+exactly its rows. A dimension is a column to count by.
 """
 
 from collections import Counter
@@ -61,8 +59,6 @@ INTAKE: dict[str, Filters] = {
 
 
 class ReportRow(Struct):
-    """A row of a table, with a count for each result."""
-
     label: str
     filters: Filters
     counts: Counter[str] = field(default_factory=Counter)
@@ -114,14 +110,14 @@ class Figures:
         """
         names = ("commune", "place") if dimension == "place" else (dimension,)
         named = self._places() if dimension == "place" else self._naming(dimension)
-        columns, lines = petitions.c[(*names, "result")], dict[object, ReportRow]()
+        columns, breakdown = petitions.c[(*names, "result")], dict[object, ReportRow]()
         counted = select(*columns, func.count()).where(COUNTED, self.scope).group_by(*columns)
         for *values, result, count in self.connection.execute(counted.order_by(*columns)):
-            line = named(*values)
-            lines.setdefault(tuple(line.filters.items()), line).counts[result] += count
+            row = named(*values)
+            breakdown.setdefault(tuple(row.filters.items()), row).counts[result] += count
         unknown = self._unknown()
         return sorted(
-            lines.values(),
+            breakdown.values(),
             key=lambda report_row: (
                 report_row.label == unknown,
                 -report_row.total,
@@ -142,8 +138,6 @@ class Figures:
         return text(self.language, "report.unknown")
 
     def _naming(self, dimension: str) -> Callable[..., ReportRow]:
-        """Return a function that makes the empty row for a value of a dimension."""
-
         def named(value: str) -> ReportRow:
             worded = dimension == "level" and value in tuple(Level)
             label = text(self.language, f"petitions.level_{value}") if worded else value
@@ -188,10 +182,9 @@ def _count(groups: Sequence[_Group], filters: Filters) -> int:
     return sum(group.size for group in groups if group.passes(filters))
 
 
-def sum_of(lines: Sequence[ReportRow], language: str) -> ReportRow:
-    """Return the row of totals below these rows."""
+def sum_of(breakdown: Sequence[ReportRow], language: str) -> ReportRow:
     return ReportRow(
-        text(language, "report.sum"), {}, sum((line.counts for line in lines), Counter())
+        text(language, "report.sum"), {}, sum((row.counts for row in breakdown), Counter())
     )
 
 
@@ -223,10 +216,10 @@ def totals(figures: Figures) -> dict[str, Any]:
     """Return the total, and the counts by field, level, committee, body and result, by label."""
     shared: dict[str, Counter[str]] = {}
     for dimension in ("field", "level", "committee", "body"):
-        lines, shared[f"by_{dimension}"] = figures.by(dimension), Counter()
-        for line in lines:
-            shared[f"by_{dimension}"][line.label] += line.total
-    whole = sum_of(lines, figures.language)
+        breakdown, shared[f"by_{dimension}"] = figures.by(dimension), Counter()
+        for row in breakdown:
+            shared[f"by_{dimension}"][row.label] += row.total
+    whole = sum_of(breakdown, figures.language)
     results = {
         result_label(figures.language, result): whole.counts[result]
         for result in RESULTS
