@@ -2,11 +2,6 @@
 
 A remark is one more line at the end of the reporter's `said`, so whatever copies, seals or erases
 the report does the same to it. Each has a step without text, and the steps tell how many there are.
-
-A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
-history. The centre (the staff who screen reports) relays a remark to the lead, the agency that must
-answer, or withholds it. `decides` marks the first reporter, who alone says whether the case is
-solved.
 """
 
 from sqlalchemy import ColumnElement, Connection, Select, exists, func, select
@@ -94,7 +89,6 @@ def check_can_add(connection: Connection, case_id: int) -> None:
 
 
 def count_steps(connection: Connection, case_id: int, step: Step = Step.ADDED) -> int:
-    """Return how many steps of a kind a case has; by default, how many remarks were added."""
     query = select(func.count(steps.c.id)).filter_by(feedback=case_id, step=step)
     return connection.execute(query).scalar_one()
 
@@ -107,7 +101,6 @@ def split_remarks(report_text: str, added: int) -> tuple[str, list[str]]:
 
 
 def list_remarks(connection: Connection, case_id: int) -> list[str]:
-    """Return the remarks that the first reporter has added, oldest first."""
     return split_remarks(_report_text(connection, case_id), count_steps(connection, case_id))[1]
 
 
@@ -132,6 +125,5 @@ def next_to_relay(connection: Connection, case: FeedbackCase) -> FeedbackCase:
 
 
 def _report_text(connection: Connection, case_id: int) -> str:
-    """Return the first reporter's text, including the remarks added later."""
     query = select(reporters.c.said).filter_by(feedback=case_id, decides=True)
     return connection.scalar(query) or ""

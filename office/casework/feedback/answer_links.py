@@ -1,9 +1,6 @@
 """The links with which a lead body opens one case without an account.
 
 `store.amend` revokes a link when the case leaves that body.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead body is the agency that
-must answer it, and a link is a secret URL.
 """
 
 from sqlalchemy import exists

@@ -1,9 +1,4 @@
-"""Takes a body's answer from its draft, through the centre's review, to the reporter's verdict.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. The verdict is
-the reporter's word on whether it is solved.
-"""
+"""Takes a body's answer from its draft, through the centre's review, to the reporter's verdict."""
 
 from datetime import date
 
@@ -24,7 +19,6 @@ _ENDED = State.ANSWERED, State.DECLINED
 
 
 def ask_extension(tx: Change, case_id: int, until: date, reason: str) -> None:
-    """Record the lead's request for a later deadline, which the centre then decides."""
     case = store.get_case(tx.connection, case_id)
     check_state(case, State.HANDLING)
     check_extension(until, case.due, store.today_of(tx), pending=bool(case.asked_due))
@@ -139,13 +133,11 @@ def object_to(tx: Change, case_id: int, ground: str, words: str) -> None:
 
 
 def last_answer(connection: Connection, case_id: int, state: AnswerState) -> CaseAnswer | None:
-    """Return a case's latest answer in the given state, or None."""
     query = select(answers).filter_by(feedback=case_id, state=state).order_by(answers.c.id.desc())
     return fetch_first(connection, CaseAnswer, query.limit(1))
 
 
 def _answer_under_review(tx: Change, case_id: int) -> CaseAnswer:
-    """Return the answer that waits for review. Refuse if the case is not under review."""
     check_state(store.get_case(tx.connection, case_id), State.REVIEWING)
     answer = last_answer(tx.connection, case_id, AnswerState.SENT)
     assert answer is not None  # a case is under review only after an answer was sent
@@ -153,7 +145,6 @@ def _answer_under_review(tx: Change, case_id: int) -> CaseAnswer:
 
 
 def _check_awaits_verdict(case: FeedbackCase, *states: State) -> None:
-    """Refuse unless the case is in one of these states and the reporter has given no verdict."""
     check_state(case, *states)
     if case.verdict:
         raise UserError("feedback.moved_on")

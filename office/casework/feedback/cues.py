@@ -35,7 +35,6 @@ FOR_BROWSER = {  # see static/counter-cues.js
 
 
 def cues_in(tokenized_text: TokenizedText) -> list[PhraseMatch]:
-    """Return where a text has such words."""
     return tokenized_text.find(CUES)
 
 
@@ -45,7 +44,6 @@ def warnings_in(words: str) -> set[str]:
 
 
 def is_emergency(words: str) -> bool:
-    """Return whether a text suggests calling an emergency number."""
     return bool(words) and not warnings_in(words).isdisjoint(EMERGENCY_NUMBERS)
 
 

@@ -1,9 +1,4 @@
-"""The deadline of a case, by its body and its kind.
-
-A case is a citizen's report of a local problem, such as a pothole. Its body is the agency that must
-answer, and its kind is a category such as "road". A limit is a number of working days that the
-staff have set for a body, a kind or both.
-"""
+"""The deadline of a case, by its body and its kind."""
 
 from datetime import date
 

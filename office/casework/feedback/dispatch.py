@@ -1,10 +1,4 @@
-"""Routes, passes on, rejects, merges and restores cases, and stops their clock for a question.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. A question to
-the reporter stops the clock: the wait is added to the deadlines. `first_due` is the original
-deadline, and `due` includes extensions.
-"""
+"""Routes, passes on, rejects, merges and restores cases, and stops their clock for a question."""
 
 from datetime import date
 from typing import Any
@@ -91,7 +85,6 @@ def pass_on(tx: Change, case_id: int, lead: Body, reason: str) -> None:
 
 
 def name_person(tx: Change, case_id: int, person: str) -> None:
-    """Name the official of the lead body who is to answer."""
     check_state(store.get_case(tx.connection, case_id), State.HANDLING, State.ASKING)
     case = store.take_step(tx, case_id, Step.NAMED, person=person)
     notifications.notify_lead(tx, case, "feedback.notice_given")

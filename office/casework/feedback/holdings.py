@@ -1,8 +1,4 @@
-"""The citizens' reports for which an official is named.
-
-This releases the reports (cases) of an official who leaves. A `Held` is one such case, and it is
-`lost` if the leaver keeps no post in the agency (body) that must answer it.
-"""
+"""The citizens' reports for which an official is named."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -34,7 +30,6 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _release(tx: Change, _: Departure, id: str) -> None:
-    """Remove the named official from a case, which stays with its body."""
     store.amend(tx, int(id), person="")
 
 

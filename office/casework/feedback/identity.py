@@ -1,9 +1,6 @@
 """Stores and reads a reporter's key and encrypted contact. Every look at a contact is recorded.
 
-The key is a secret on the reporter's phone, which shows that a report is theirs. A look is a logged
-viewing of a reporter's identity. A writer is the encrypted identity of a person in the register of
-letters (complaints and denunciations). A reporter's `sender` refers to one. Zalo is a messaging
-app.
+The key is a secret on the reporter's phone, which shows that a report is theirs.
 """
 
 from msgspec import Struct, json, structs
@@ -48,7 +45,6 @@ def zalo_recipient(reporter: int) -> str:
 
 
 def find_reporter_by_key(connection: Connection, key: str) -> Reporter | None:
-    """Return the reporter whose phone holds this key."""
     row = connection.execute(_BY_KEY, {"key": digest_of(key)}).first()
     return None if row is None else Reporter.from_row(row)
 

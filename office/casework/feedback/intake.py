@@ -1,9 +1,4 @@
-"""Stores an incoming report from any channel. The caller has checked it and stored its photos.
-
-A stored report is a case, and its look-up code is the number by which citizens find it. `seal` is
-the key that encrypts contacts. `decides` marks the first reporter, who alone says whether the case
-is solved.
-"""
+"""Stores an incoming report from any channel. The caller has checked it and stored its photos."""
 
 import secrets
 from collections.abc import Sequence
@@ -100,7 +95,6 @@ def _open_cases(tx: Change, reports: list[Report], timing: CaseDeadlines) -> lis
 
 
 def _case_values(report: Report, code: str) -> dict[str, object]:
-    """Return the column values of a report's new case, without its dates."""
     lat, lon = report.at or (None, None)
     row = new_case(code) | {"lat": lat, "lon": lon}
     row |= {
@@ -123,7 +117,6 @@ def join(tx: Change, seal: Key, case_id: int, report: Report) -> FeedbackCase:
 
 
 def new_case(code: str) -> dict[str, object]:
-    """Return the column values with which every new case starts."""
     flags = dict.fromkeys(("public", "public_place", "urgent", "extended", "proven"), False)
     initial = {"code": code, "state": State.RECEIVED, "last_step": Step.RECEIVED, "people": 1}
     return empty_text_values(cases) | flags | initial
@@ -179,7 +172,6 @@ def _add_reporters(
 
 
 def _reporter_values(seal: Key, report: Report) -> dict[str, object]:
-    """Return the column values of a report's reporter, with the contact encrypted."""
     row = empty_text_values(reporters) | {"consents": report.consents, "language": report.language}
     row |= {"key": digest_of(report.key), "contact": identity.seal_contact(seal, report.contact)}
     return row | {

@@ -1,8 +1,4 @@
-"""The link by which a reporter acts from any device. Its key is derived and never stored.
-
-A reporter is the citizen who reported a local problem (a case). Their phone holds a secret key, and
-the link's key is a signature of it, made with the server's key `seal`.
-"""
+"""The link by which a reporter acts from any device. Its key is derived and never stored."""
 
 from base64 import b32encode
 from hmac import compare_digest

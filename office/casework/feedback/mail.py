@@ -1,7 +1,6 @@
 """Mails a case's notices to its links. The queue holds no text, so erasure need not clear it.
 
-A case is a citizen's report of a local problem, such as a pothole. A link is a secret URL with
-which an agency opens it without an account. Each mail carries a new key (the secret part) for it.
+Each mail carries a new key (the secret part) for it.
 """
 
 from typing import Any

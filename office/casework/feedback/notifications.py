@@ -1,8 +1,4 @@
-"""Notifies a case's lead body. A notice quotes code, title and deadline, never a reporter.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead body is the agency that
-must answer it. A link is a secret URL that opens one case without an account.
-"""
+"""Notifies a case's lead body. A notice quotes code, title and deadline, never a reporter."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -23,20 +19,16 @@ from office.kit.text import gist
 
 
 class DueCase(Record, frozen=True):
-    """The columns of a case that a reminder quotes."""
-
     code: str
     title: str
     due: date
 
 
 def code_and_day(case: FeedbackCase | DueCase) -> dict[str, str]:
-    """Return the facts of a mail to a link: the case's code and deadline."""
     return {"code": format_code(case.code), "day": format_value(case.due)}
 
 
 def facts_of(case: FeedbackCase | DueCase) -> dict[str, str]:
-    """Return the facts of a notice: the case's code, deadline and shortened title."""
     return code_and_day(case) | {"title": gist(case.title)}
 
 

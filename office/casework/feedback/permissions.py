@@ -1,8 +1,4 @@
-"""Who may do what to a case.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre screens reports, and
-`ANSWER` is for the agency that a case was given to.
-"""
+"""Who may do what to a case."""
 
 from hub.auth.posts import OUTSIDE, PostRole
 from office.kit.rights import Policy

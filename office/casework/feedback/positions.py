@@ -1,7 +1,7 @@
 """Rounds a case's position for the public, and searches by that rounded position.
 
-A case is a citizen's report of a local problem, such as a pothole. The position may be the
-reporter's home, so it is exact only if a clerk has confirmed that it is a public place.
+The position may be the reporter's home, so it is exact only if a clerk has confirmed that it is a
+public place.
 """
 
 from datetime import date

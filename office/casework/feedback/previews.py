@@ -1,8 +1,4 @@
-"""Short-lived passes to what is not public: the clerk's preview, and a reporter's photos.
-
-A pass is a signed token in a URL, for one case (a citizen's report). `seal` is the key that signs
-it.
-"""
+"""Short-lived passes to what is not public: the clerk's preview, and a reporter's photos."""
 
 from hmac import compare_digest
 

@@ -1,8 +1,4 @@
-"""Decides what of a case is public. The portal and Open311 show cases only through this module.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. A mark is the status that is shown for a case.
-"""
+"""Decides what of a case is public. The portal and Open311 show cases only through this module."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -148,7 +144,6 @@ def _visible_part(
     reported_photos: list[PublicPhoto],
     shown_answers: list[PublicAnswer],
 ) -> PublicCase:
-    """Return the part of a case that a viewer may see."""
     names = (*_ALWAYS, *_DAYS, *(_CONTENT if is_open_to(case, viewer) else ()))
     position = public_position(case) if is_open_to(case, viewer) else None
     shown = PublicCase(

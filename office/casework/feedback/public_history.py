@@ -1,9 +1,6 @@
 """The history of a case as it is shown outside.
 
 No step's own text is public, because the centre has not approved it.
-
-A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
-history. The centre is the staff who screen reports and check the answers.
 """
 
 from datetime import date

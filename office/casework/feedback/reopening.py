@@ -1,9 +1,4 @@
-"""Who may answer a reopened case: it goes one level up, to another person.
-
-A case (a citizen's report) is reopened when its reporter objects to the answer. `case.person` is
-the official who is then named to answer. The centre is the staff who screen reports and check the
-answers. A link is a secret URL that opens one case without an account.
-"""
+"""Who may answer a reopened case: it goes one level up, to another person."""
 
 from sqlalchemy import Connection, select
 

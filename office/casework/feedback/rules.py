@@ -1,9 +1,4 @@
-"""The states of a report, how it stands on a day, and its look-up code.
-
-A stored report is a case. The centre is the staff who screen reports and check the answers. The
-lead is the body (agency) that must answer. An answer is proven by an approved photo or by the
-reporter's confirmation.
-"""
+"""The states of a report, how it stands on a day, and its look-up code."""
 
 import re
 from datetime import date, timedelta
@@ -71,8 +66,6 @@ class AnswerState(StrEnum):
 
 
 class Step(StrEnum):
-    """What has happened to a case."""
-
     RECEIVED = auto()
     ROUTED = auto()
     PASSED_ON = auto()
@@ -182,7 +175,6 @@ def code_in(raw_value: str) -> str:
 
 
 def format_code(code: str) -> str:
-    """Return a code in pairs of digits."""
     return " ".join(re.findall("..?", code))
 
 

@@ -1,9 +1,6 @@
 """Ranks a commune's reports by their similarity to a text.
 
 No vector is stored for a report, so erasing a reporter's words leaves nothing behind.
-
-A vector is a language model's encoding of a text. To screen a report is to give it the title and
-text that the staff approve.
 """
 
 import re
@@ -46,7 +43,6 @@ def screened_text(case: FeedbackCase) -> str:
 
 
 def villages_differ(first: str, second: str) -> bool:
-    """Return whether both villages are known and differ."""
     return bool(first and second) and bare_village(first) != bare_village(second)
 
 

@@ -1,9 +1,4 @@
-"""Loads and changes cases and their steps, answers, photos and reporters.
-
-A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
-history. The centre is the staff who screen reports and check the answers. The lead is the body
-(agency) that must answer. A link is a secret URL that opens one case without an account.
-"""
+"""Loads and changes cases and their steps, answers, photos and reporters."""
 
 from datetime import date, timedelta
 from math import cos, radians
@@ -46,7 +41,6 @@ NEAR_METRES, NEAR_DAYS, MOST_NEAR = 150, timedelta(days=30), 200
 
 
 def overdue(today: date) -> ColumnElement[bool]:
-    """Return the SQL condition for open cases whose clock has run past their deadline."""
     return IS_OPEN & (cases.c.due < func.coalesce(cases.c.stopped_on, today))
 
 
@@ -68,7 +62,6 @@ def get_reporter(connection: Connection, id: int) -> Reporter:
 
 
 def list_steps(connection: Connection, case_id: int) -> list[CaseStep]:
-    """Return a case's steps, oldest first."""
     query = select(steps).filter_by(feedback=case_id).order_by(steps.c.id)
     history, lead = [], ""
     for step in fetch_all(connection, CaseStep, query):
@@ -177,5 +170,4 @@ def has_step(connection: Connection, case_id: int, step: Step) -> bool:
 
 
 def today_of(tx: Change) -> date:
-    """Return the local day on which a change is made."""
     return localtime(tx.now).date()

@@ -2,11 +2,6 @@
 
 The change log keeps everything for ever. So what a reporter typed is only in `reporters`, which is
 not logged, and a case holds only the text that the centre has approved.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. The lead is the body (agency) that must answer. The verdict is
-the reporter's word on whether it is solved. A look is a logged viewing of a reporter's identity.
-Sealed means encrypted.
 """
 
 from datetime import date
@@ -140,7 +135,6 @@ class FeedbackCase(Record, frozen=True):
 
     @property
     def position(self) -> tuple[float, float] | None:
-        """The exact latitude and longitude, if they are known."""
         return None if self.lat is None or self.lon is None else (self.lat, self.lon)
 
 
@@ -157,8 +151,6 @@ steps = Table(
 
 
 class CaseStep(Record, frozen=True):
-    """One step in the handling of a report."""
-
     stored_in = steps
 
     id: int
@@ -185,8 +177,6 @@ answers = Table(
 
 
 class CaseAnswer(Record, frozen=True):
-    """A body's answer to a report."""
-
     stored_in = answers
 
     id: int
@@ -218,8 +208,6 @@ photos = Table(
 
 
 class CasePhoto(Record, frozen=True):
-    """A photo that belongs to a report."""
-
     stored_in = photos
 
     id: int
@@ -250,8 +238,6 @@ reporters = Table(
 
 
 class Reporter(Record, frozen=True):
-    """The citizen who sent a report."""
-
     stored_in = reporters
 
     id: int

@@ -25,7 +25,6 @@ class Terms(NamedTuple):
 
 
 def terms_of(case: FeedbackCase) -> Terms:
-    """Return the terms that hold for a case."""
     return Terms(case.urgent, case.first_due, case.due)
 
 
@@ -72,7 +71,6 @@ def settle(tx: Change, case_id: int | None) -> None:
 
 
 def last_step(connection: Connection, case_id: int, kind: Step) -> int:
-    """Return the id of a case's last step of a kind, or 0."""
     history = store.list_steps(connection, case_id)
     return max((step.id for step in history if step.step == kind), default=0)
 

@@ -9,5 +9,4 @@ def erased_title() -> str:
 
 
 def erased_titles() -> tuple[str, str]:
-    """Return both titles that mark an erased task. Earlier releases stored the second."""
     return erased_title(), NO_NAME

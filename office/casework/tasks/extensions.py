@@ -1,8 +1,6 @@
 """Requests for more time on a task, and the decisions on them.
 
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. Granting a request moves the task's `due`, and never its original deadline
-`first_due`.
+Granting a request moves the task's `due`, and never its original deadline `first_due`.
 """
 
 from datetime import date
@@ -21,7 +19,6 @@ from office.kit.derived_columns import empty_text_values
 
 
 def undecided(connection: Connection, task: int) -> TaskExtension | None:
-    """Return the task's request for more time that awaits a decision, if there is one."""
     query = select(extensions).filter_by(task=task).where(extensions.c.state.in_(UNDECIDED))
     return fetch_first(connection, TaskExtension, query)
 
@@ -66,7 +63,6 @@ def decide(tx: Change, extension: int, due: date | None, verdict: str = "") -> N
 
 
 def _require_undecided(tx: Change, id: int) -> int:
-    """Return the id of a request's task, or refuse if the request is already decided."""
     extension = store.get_extension(tx.connection, id)
     if extension.state not in UNDECIDED:
         raise UserError("tasks.moved_on")

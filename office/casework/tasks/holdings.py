@@ -1,9 +1,4 @@
-"""Hands over the tasks that a leaver has given, and those for which they are the named person.
-
-When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
-`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it. `heir` is
-the receiver that is proposed.
-"""
+"""Hands over the tasks that a leaver has given, and those for which they are the named person."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -33,7 +28,6 @@ class _OwedTask(Task, frozen=True):
 
 
 def _find_given(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the tasks that the leaver gave, and that are open or wait for a decision."""
     waits = store.IS_OPEN | (store.COUNTED & (store.TO_JUDGE | store.TO_REVIEW))
     query = store.TASKS.add_columns(giver_has_left(departure.day).label("has_left"))
     query = query.where(tasks.c.owner == departure.person, waits).order_by(tasks.c.id)
@@ -45,7 +39,6 @@ def _find_given(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _find_owed(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the open tasks for which the leaver is named."""
     query = store.TASKS.add_columns(_lead_is_unable(departure.day).label("is_unable"))
     query = query.where(tasks.c.person == departure.person, store.IS_OPEN)
     was_inside, is_inside = (_reads_all_tasks(who) for who in (departure.before, departure.after))

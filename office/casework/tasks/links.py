@@ -35,7 +35,6 @@ def list_link(**filters: str | Sequence[str | date | None]) -> str:
 
 
 def body_link(body: str) -> str:
-    """Return the address of the page that shows how a body has done with its tasks."""
     return f"{PATH}/bodies/record?{urlencode({'body': body})}"
 
 

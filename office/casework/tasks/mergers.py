@@ -1,7 +1,6 @@
 """Hands the open tasks of a body that was merged to its heir, the body that succeeds it.
 
-Tasks that have ended and reports that were judged keep the old body's name. A task's lead is the
-body (an agency or committee) that answers for it; helpers are bodies that co-operate.
+Tasks that have ended and reports that were judged keep the old body's name.
 """
 
 from sqlalchemy import ColumnElement, select
@@ -60,7 +59,6 @@ def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
 def _load[RecordT: Record](
     tx: Change, kind: type[RecordT], *conditions: ColumnElement[bool]
 ) -> list[RecordT]:
-    """Return the records that meet the conditions, oldest first."""
     return [kind.from_row(row) for row in select_rows(tx, kind.stored_in, *conditions)]
 
 

@@ -1,9 +1,4 @@
-"""Notifies the people of a task. A notice quotes its code, title, lead and deadline.
-
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. `key` names the notice's text in the catalogue, and `more` fills it. "Links" are
-secret web addresses, mailed to a body, that open the task without signing in.
-"""
+"""Notifies the people of a task. A notice quotes its code, title, lead and deadline."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -94,7 +89,6 @@ def followers(
 
 
 def facts_of(task: Task | TaskSummary) -> dict[str, Any]:
-    """Return the values that fill the text of a notice about a task."""
     quoted = {"code": task.code, "title": gist(task.title), "body": task.body}
     return quoted | {"day": format_value(task.due)}
 

@@ -1,8 +1,4 @@
-"""Gives a task, hands it to another lead, and ends it. The caller checks the rights.
-
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. Its origin is the source that it comes from, such as an article of a resolution.
-"""
+"""Gives a task, hands it to another lead, and ends it. The caller checks the rights."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -41,8 +37,6 @@ from office.kit.rights.tables import unit
 
 
 class NewTask(Struct, frozen=True, kw_only=True):
-    """What is needed to give a task, apart from its origin."""
-
     title: str
     lead: Body
     due: date

@@ -1,9 +1,4 @@
-"""Who may do what to a task.
-
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. A referred request is a request for more time that was passed up to the council's
-leaders.
-"""
+"""Who may do what to a task."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -104,7 +99,6 @@ def with_inherited(actor: Actor, policy: Policy, day: date) -> ColumnElement[boo
 
 
 def decidable(actor: Actor, day: date) -> ColumnElement[bool]:
-    """Return the condition that somebody has the giver's rights to a task."""
     return with_inherited(actor, DECIDE, day)
 
 

@@ -1,8 +1,6 @@
 """A body's reports on a task, from draft to verdict. The caller checks the rights.
 
-A report's claim is the status that the body says the task has reached. A report `on_paper` came as
-a letter, and the office typed it in for the body. A task's lead is the body (an agency or
-committee) that answers for it.
+A report `on_paper` came as a letter, and the office typed it in for the body.
 """
 
 from typing import Any
@@ -108,7 +106,6 @@ def _update_task(tx: Change, report: TaskReport, *, accepted: bool) -> None:
 
 
 def _get_in_state(connection: Connection, report_id: int, state: ReportState) -> TaskReport:
-    """Return a report, or refuse if it is no longer in this state."""
     report = store.get_report(connection, report_id)
     if report.state != state:
         raise UserError("tasks.moved_on")

@@ -2,9 +2,6 @@
 
 So the body sees it in its one list or on a link, is reminded, and reports with its files. The
 procedure owns the task's lead and deadline, and calls `request_work` whenever they change.
-
-A procedure is another part of the office, such as supervision. It chooses each request's key, and
-the task's `subject` is `request:<key>`. The lead is the body that owes the work.
 """
 
 from collections.abc import Collection, Iterator

@@ -1,9 +1,6 @@
 """The statuses of a task, and how they change.
 
 A body claims a status and the giver decides on it. "Overdue" is never stored.
-
-That is: the lead, the body that answers for the task, states in a report how far it is (its claim),
-and the person who gave the task accepts or returns that report.
 """
 
 from datetime import date
@@ -26,8 +23,6 @@ class Status(StrEnum):
 
 
 class Source(StrEnum):
-    """Where a task comes from."""
-
     RESOLUTION = auto()
     PROMISE = auto()
     CONCLUSION = auto()
@@ -41,8 +36,6 @@ class Source(StrEnum):
 
 
 class SourceChange(StrEnum):
-    """What has happened to an open task's source."""
-
     GONE = auto()  # annulled, returned, taken off, merged or split
     RECALLED = auto()
     REPEALED = auto()
@@ -88,8 +81,6 @@ HANDED_IN_LATE = "handed_in_late"  # shown in place of "overdue"
 
 
 class TimedTask(Protocol):
-    """What decides whether a task is overdue."""
-
     @property
     def status(self) -> str: ...
     @property
@@ -135,7 +126,6 @@ def amount_in_doubt(claim: str, amount: int | None, amount_done: int | None) -> 
 
 
 def check_open(status: str) -> None:
-    """Refuse if the task has ended."""
     if status not in OPEN:
         raise UserError("tasks.ended")
 

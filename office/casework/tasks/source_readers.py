@@ -1,6 +1,5 @@
 """Keeps a task from those who may not read its source, since its title and quote repeat that.
 
-A source is what a task was given from, and the task's `subject` is its key, such as `document:12`.
 Everybody who reads tasks may read resolutions, promises, conclusions, findings and drafts.
 """
 

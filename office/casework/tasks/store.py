@@ -106,7 +106,6 @@ def get_extension(connection: Connection, id: int) -> TaskExtension:
 
 
 def find_task(connection: Connection, id: int, *conditions: ColumnElement[bool]) -> Task | None:
-    """Return a task, or None if it does not exist or does not meet the conditions."""
     return fetch_first(connection, Task, TASKS.where(tasks.c.id == id, *conditions))
 
 

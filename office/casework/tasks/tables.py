@@ -2,8 +2,6 @@
 
 `body` is a body's name at the time. `unit` beside it gives rights, and is empty for a body that the
 office does not keep as a unit.
-
-A task's lead is the body (an agency or committee) that answers for it.
 """
 
 from datetime import date
@@ -122,8 +120,6 @@ helpers = Table(
 
 
 class TaskHelper(Record, frozen=True):
-    """A body that helps the lead of a task."""
-
     stored_in = helpers
 
     id: int
@@ -156,8 +152,6 @@ reports = Table(
 
 
 class TaskReport(Record, frozen=True):
-    """A body's report on a task."""
-
     stored_in = reports
 
     id: int
@@ -197,8 +191,6 @@ extensions = Table(
 
 
 class TaskExtension(Record, frozen=True):
-    """A request for a later deadline, and the decision on it."""
-
     stored_in = extensions
 
     id: int

@@ -1,7 +1,7 @@
 """Stores the links from subjects to agenda items, and finds the items again.
 
-A subject is the key of the business that an item stands for, such as `draft:12`. It has at most one
-item in each meeting. `wording` is a fingerprint of the title that the item was given.
+It has at most one item in each meeting. `wording` is a fingerprint of the title that the item was
+given.
 """
 
 from collections.abc import Iterable
@@ -20,8 +20,6 @@ from office.planning.agenda.tables import AgendaLink, links
 
 
 class Placement(NamedTuple):
-    """A subject's item in one meeting. `name` is the meeting's."""
-
     subject: str
     session: int
     name: str

@@ -1,10 +1,4 @@
-"""Puts a matter on a meeting's agenda, moves it to another and takes it off again.
-
-A matter is a piece of business that needs an agenda item, and its subject is its key, such as
-`draft:12`. The item is stored in the meeting's journal, and the link to it in the office's
-database. A `change` is a transaction of that database. The notice is the one that convenes the
-session.
-"""
+"""Puts a matter on a meeting's agenda, moves it to another and takes it off again."""
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -214,5 +208,4 @@ class Agenda:
 
 
 def _id_prefix(subject: str) -> str:
-    """Return how the ids of all items made for this subject begin."""
     return f"m{sha256(subject.encode()).hexdigest()[:10]}-"

@@ -23,8 +23,6 @@ links = Table(
 
 
 class AgendaLink(Record, frozen=True):
-    """The agenda item that stands for a subject in one meeting."""
-
     stored_in = links
 
     id: int

@@ -2,8 +2,6 @@
 
 The titles are in the journals, which a migration of the office cannot read. The words and the
 tables below are that release's.
-
-A subject is the key of the business that an item stands for, such as `minutes:12`.
 """
 
 import re
@@ -47,8 +45,6 @@ def link_released_items(live: Engine, connection: Connection) -> None:
 
 
 class _Titles:
-    """Finds the subjects that an item's title stood for."""
-
     def __init__(self, connection: Connection) -> None:
         self._findings = connection.execute(_FINDINGS).all()
         self._exact: dict[str, str] = {}

@@ -1,9 +1,7 @@
 """Builds calendar entries for sessions, bodies' meetings and lines added by hand.
 
-A body is a group that holds meetings, such as the Standing Committee or a committee. A line is an
-entry that the Office typed into the weekly schedule. An outline is the cached summary of a session
-or meeting; only those are read, so that no journal is replayed. The actor is the person whose
-calendar it is.
+An outline is the cached summary of a session or meeting; only those are read, so that no journal is
+replayed.
 """
 
 from collections.abc import Iterator
@@ -59,7 +57,6 @@ class VersionedLine(ScheduleLine, frozen=True):
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the sessions, meetings and added lines within a query's days."""
     names = accounts.names(query.site.auth)
     yield from _sessions(connection, query, names)
     yield from _meetings(connection, query, names)
@@ -111,7 +108,6 @@ def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
 
 
 def _chair(outline: Outline, names: dict[str, str]) -> str:
-    """Return the name of who presides over a meeting, or ""."""
     chairs = [person for person, roles in outline.roles.items() if Role.PRESIDING in roles]
     return names.get(chairs[0], "") if chairs else ""
 
@@ -119,7 +115,6 @@ def _chair(outline: Outline, names: dict[str, str]) -> str:
 def _sessions(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
-    """Yield an entry for each sitting of a council's session."""
     plenary = query.site.sessions.schedule().plenary
     sent = connection.execute(select(issues.c.session, issues.c.uid, issues.c.sequence))
     notices = {row.session: row for row in sent}
@@ -151,7 +146,6 @@ def _sessions(
 def _meetings(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
-    """Yield an entry for each meeting of a body."""
     announced = connection.execute(select(announcements.c.session, announcements.c.sequence))
     sequences = {row.session: row.sequence for row in announced}
     invited = select(invitations).filter_by(person=query.actor.person, withdrawn=False)
@@ -228,7 +222,6 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
 
 
 def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield an entry for each line that was added by hand."""
     keeps = may(query.actor, KEEP, None)
     last_day = func.coalesce(lines.c.last_day, lines.c.day)
     in_period = select(lines, version_column(lines)).where(

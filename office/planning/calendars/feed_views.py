@@ -1,7 +1,4 @@
-"""A person's calendar as a file, and at a secret address for calendar apps.
-
-A person's own entries are the events that they attend.
-"""
+"""A person's calendar as a file, and at a secret address for calendar apps."""
 
 from datetime import timedelta
 
@@ -29,20 +26,17 @@ AHEAD = timedelta(days=400)
 
 
 def page(request: PageRequest) -> Response:
-    """Show the page on which a user makes or revokes the secret address."""
     context = FEEDS.context(request) | {"home": home_of(request)}
     revoked = "revoked" in request.query
     return render(request, "calendars/feed.html", 200, revoked=revoked, **context)
 
 
 def save(request: PageRequest) -> Response:
-    """Make a new secret address, or revoke the present one."""
     FEEDS.save(request)
     return request.redirect(request.user.path + ("?revoked" if "revoke" in request.form else ""))
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send the user's own entries as an iCalendar file."""
     query = store.query_for(request, request.today - BEHIND, request.today + AHEAD)
     return _calendar(request, query, home_of(request))
 

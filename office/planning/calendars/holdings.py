@@ -1,7 +1,6 @@
 """Lists the coming meetings of somebody who leaves a post.
 
-A holding is a kind of thing that a leaver has, which the page for their departure lists. A
-meeting's participants follow from who holds which post, so no successor is chosen for these.
+A meeting's participants follow from who holds which post, so no successor is chosen for these.
 """
 
 from collections.abc import Iterator

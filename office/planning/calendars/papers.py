@@ -1,7 +1,4 @@
-"""The weekly work schedule (lịch công tác tuần) in official form.
-
-A body is a group that holds meetings, such as a committee.
-"""
+"""The weekly work schedule (lịch công tác tuần) in official form."""
 
 from datetime import date
 from functools import partial

@@ -11,5 +11,4 @@ SECRET_PATH = "/calendar/{key}/meetings.ics"
 
 
 def home_of(request: PageRequest) -> str:
-    """Return the calendar's address in the part of the site that the user is in."""
     return OWN if request.user.path.startswith(MY) else PATH

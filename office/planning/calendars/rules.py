@@ -13,7 +13,6 @@ YEAR = timedelta(days=366)
 
 
 def week_of(day: date) -> tuple[date, date]:
-    """Return the Monday and the Sunday of a day's week."""
     monday = day - day.weekday() * DAY
     return monday, monday + 6 * DAY
 
@@ -25,7 +24,6 @@ def week_title(language: str, first: date, last: date) -> str:
 
 
 def month_of(day: date) -> tuple[date, date]:
-    """Return the first and the last day of a day's month."""
     return day.replace(day=1), day.replace(day=monthrange(day.year, day.month)[1])
 
 

@@ -1,7 +1,4 @@
 """Collects calendar entries from all features, filters them for a reader, and stores who sees them.
-
-A slice is one feature of the office. An entry's audience says who may see it: only those involved,
-the council, or the public portal. The actor is the person whose calendar it is.
 """
 
 from datetime import date
@@ -24,7 +21,6 @@ from office.planning.calendars.tables import AudienceChoice, choices
 
 
 def query_for(request: PageRequest, first: date, last: date) -> CalendarQuery:
-    """Return the query for these days, with the user's rights and language."""
     return CalendarQuery(
         site=request.site,
         first=first,

@@ -1,8 +1,4 @@
-"""Lines added by hand, the audiences chosen for entries, and subscriptions.
-
-A line is an entry that the Office typed into the weekly schedule. An audience says how widely an
-entry is shared. A subscription is a person's secret address for calendar apps.
-"""
+"""Lines added by hand, the audiences chosen for entries, and subscriptions."""
 
 from datetime import date
 

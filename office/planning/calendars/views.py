@@ -25,7 +25,6 @@ AUDIENCES = {audience.name.lower(): audience for audience in Audience}
 
 
 def calendar(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the user's or the council's entries for the requested period."""
     home = home_of(request)
     in_office = home == PATH
     may_see_all = request.user.may(WEEK_READERS if in_office else DELEGATES)

@@ -1,8 +1,4 @@
-"""The weekly work schedule: who sees each line, lines added by hand, and the paper.
-
-A line is one entry of the schedule. Its audience says who sees it: only those involved, the
-council, or the public portal.
-"""
+"""The weekly work schedule: who sees each line, lines added by hand, and the paper."""
 
 from datetime import date, timedelta
 
@@ -87,7 +83,6 @@ def share(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send a week's schedule as a PDF or DOCX."""
     ending = request.query.get("format", "pdf")
     maker = or_404(MAKERS.get(ending))
     first, last = week_of(requested_day(request))
@@ -96,7 +91,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def line(request: PageRequest) -> Response:
-    """Show and save the form that adds a line to the schedule, or changes the one in the path."""
     candidates = _candidates(request)
     names = accounts.names(request.site.auth)
 
@@ -142,7 +136,6 @@ def remove_line(request: PageRequest) -> Response:
 
 
 def _get_line(connection: Connection, request: PageRequest) -> ScheduleLine | None:
-    """Return the line in the path, or None on the page for a new one."""
     if "id" not in request.path:
         return None
     return get_or_404(connection, ScheduleLine, parse_id(request.path["id"]))

@@ -1,9 +1,6 @@
 """Changes a session's venue, day and hour to those that its issued notice states.
 
-The notice convenes a session's delegates. `Summons` is its content, and an `Event` one of its
-sittings. A reviewer may ask for another venue, day or hour; the session follows once the notice is
-issued. An edition is the notice's entry in the register of outgoing papers, and a paper's subject
-is the key of what it is about, such as `convening:12`.
+A reviewer may ask for another venue, day or hour; the session follows once the notice is issued.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -56,7 +53,6 @@ def amendable(
 
 
 def _amendable_values(venue: str, events: Sequence[Event]) -> dict[str, str]:
-    """Return the venue, and the day and hour of the opening, as texts by field name."""
     starts = opening_of(events)
     return {"venue": venue, "day": starts[:DAY], "hour": starts[DAY + 1 :]}
 
@@ -155,7 +151,6 @@ SESSION = JournalRecord("session", _steps)
 
 
 def _is_notice(connection: Connection, subject: str) -> bool:
-    """Return whether a paper's subject is a convening notice, or a correction of one."""
     return first_subject(connection, subject).startswith(SUBJECT)
 
 

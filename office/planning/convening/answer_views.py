@@ -1,7 +1,4 @@
-"""Who will come: the clerk counts, reminds, and records what is said on the telephone.
-
-An issue is a session's convening notice as it was last sent, and its `summons` is the content.
-"""
+"""Who will come: the clerk counts, reminds, and records what is said on the telephone."""
 
 from collections.abc import Sequence
 from itertools import groupby
@@ -71,7 +68,6 @@ def remind(request: PageRequest) -> Response:
 
 
 def reply_form(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form on which the clerk records one delegate's reply."""
     context = get_session(request)
     person = _get_delegate(request, context)
     reply = queries.replies_of(request.db, context.number, events_of(context.meeting)).get(
@@ -88,7 +84,6 @@ def reply_form(request: PageRequest, error: UserError | None = None) -> Response
 
 
 def record(request: PageRequest) -> Response:
-    """Save the reply that the clerk has taken from a delegate."""
     context = get_session(request)
     try:
         person = _get_delegate(request, context).id

@@ -1,8 +1,4 @@
-"""A session for calendars: its sittings as a file, and the whole as one invitation.
-
-An issue is a session's convening notice as it was last sent. Its `summons` is the content, whose
-`events` are the sittings and whose `mark` labels a rehearsal or demonstration.
-"""
+"""A session for calendars: its sittings as a file, and the whole as one invitation."""
 
 from urllib.parse import quote
 

@@ -1,7 +1,4 @@
-"""The convening notice's step on a session's checklist.
-
-`summons` is the notice as it would be sent now, and `issue` the notice as it was last sent.
-"""
+"""The convening notice's step on a session's checklist."""
 
 from collections.abc import Iterator
 from functools import partial

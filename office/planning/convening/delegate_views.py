@@ -1,7 +1,4 @@
-"""A delegate reads the notice, takes its files and replies.
-
-An issue is a session's convening notice as it was last sent, and its `summons` is the content.
-"""
+"""A delegate reads the notice, takes its files and replies."""
 
 from typing import Any
 
@@ -33,7 +30,6 @@ def index(request: PageRequest) -> Response:
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show a delegate the notice, its documents and their reply."""
     issue = _get_user_issue(request)
     papers = queries.papers_for(request.db, reader_of(request), issue.session)
     reply = queries.replies_to(request.db, issue).get(request.session.person)
@@ -49,7 +45,6 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def answer(request: PageRequest) -> Response:
-    """Save the delegate's reply to the notice."""
     issue = _get_user_issue(request)
     try:
         save_reply(request, issue.session, request.session.person, issue.summons.events)
@@ -59,7 +54,6 @@ def answer(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Download the delegate's own copy of the notice as a Word file."""
     issue = _get_user_issue(request)
     papers = queries.papers_for(request.db, reader_of(request), issue.session)
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
@@ -68,13 +62,11 @@ def as_file(request: PageRequest) -> Response:
 
 
 def signed(request: PageRequest) -> Response:
-    """Show the signed PDF of the notice."""
     digest = or_404(signed_file(request.db, _get_user_issue(request)))
     return send_outbound(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:
-    """Download the session's sittings as a calendar file."""
     issue = _get_user_issue(request)
     return download(
         request, mail.calendar_of(request.site.auth.settings, issue), mail.CALENDAR_NAME

@@ -1,8 +1,7 @@
 """Words the notice that is signed, and carries the clerk's edits into the delegates' copies.
 
-The notice convenes a session's delegates, and `Summons` is its content. It is signed as one
-official paper addressed to all, while each delegate gets a copy with their name. An edition is that
-paper's entry in the outgoing register, where its subject is `convening:<session>`.
+It is signed as one official paper addressed to all, while each delegate gets a copy with their
+name.
 """
 
 from collections.abc import Collection
@@ -167,7 +166,6 @@ def _wording(paper: AssembledPaper, summons: Summons) -> Wording:
 
 
 def _is_programme(block: Block, summons: Summons) -> bool:
-    """Return whether a block is the table of agenda items."""
     if not isinstance(block, Table):
         return False
     words = words_of([block])

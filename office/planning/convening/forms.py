@@ -14,8 +14,6 @@ REASON_LETTERS = 500
 
 
 class DaysField(NumberField):
-    """A number of days, up to `MOST_DAYS`."""
-
     def parse(self, raw_value: str) -> int:
         if (days := super().parse(raw_value)) > MOST_DAYS:
             raise Invalid(self, "convening.days_unreadable", most=MOST_DAYS)

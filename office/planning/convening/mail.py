@@ -1,8 +1,7 @@
 """Sends a notice, words its letters in the worker, and reminds those who have not answered.
 
-The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
-it was last sent. A letter is an e-mail; its occasion says why it is sent: a version of the notice,
-the signed file or a reminder. The worker is the process that runs queued jobs.
+A letter is an e-mail; its occasion says why it is sent: a version of the notice, the signed file or
+a reminder.
 """
 
 import secrets
@@ -69,7 +68,6 @@ class TrialArgs(Struct, frozen=True):
 
 
 def store_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
-    """Store the number, date, signer and other details that were typed for a session's notice."""
     tx.update_or_insert(notices, {"session": session}, **details)
 
 
@@ -138,12 +136,10 @@ def cancel(tx: Change, session: int) -> None:
 
 
 def mailing(issue: SentNotice) -> Mailing:
-    """Return the mailing that sends and tracks the letters about a notice."""
     return Mailing(LETTERS, issue.id, issue.path)
 
 
 def silent(connection: Connection, issue: SentNotice) -> list[Delegate]:
-    """Return the delegates who got the notice and have not replied."""
     answered = queries.replies_to(connection, issue)
     return [delegate for delegate in issue.roster if delegate.id not in answered]
 
@@ -239,7 +235,6 @@ def _give_up_cancellation(
 def _invitation(
     settings: Settings, issue: SentNotice, address: str, *, cancelled: bool = False
 ) -> Enclosure:
-    """Return the calendar invitation to a session, as an attachment."""
     link = settings.public_origins[0] + issue.path
     content = invitation(issue, link, settings.smtp_from, address, cancelled=cancelled)
     return Enclosure(CALENDAR_NAME, MEDIA_TYPES["ics"], content)

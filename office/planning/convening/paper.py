@@ -1,8 +1,7 @@
 """Makes the convening notice as a DOCX.
 
-`Summons` is the notice's content, `Papers` are the session's documents by agenda item, and a
-`Wording` is the text as the clerk has edited it. The functions that load the Word libraries run in
-the background worker or in a child process of `make_file`.
+The functions that load the Word libraries run in the background worker or in a child process of
+`make_file`.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -46,7 +45,6 @@ def usual_text(language: str) -> list[str]:
 def docx_arguments(
     settings: Settings, summons: Summons, to: Delegate | None, papers: Papers
 ) -> tuple[bytes | Wording, str, dict[str, str], list[Sequence[str]], str]:
-    """Return the arguments of `notice_docx`."""
     language = settings.language
     rows = agenda_rows(language, summons, papers)
     return (

@@ -1,8 +1,4 @@
-"""The words in square brackets that a template may hold, and what takes their place.
-
-The template is that of the convening notice. `Summons` is the notice's content, and an `Event` one
-of its sittings.
-"""
+"""The words in square brackets that a template may hold, and what takes their place."""
 
 import re
 from collections.abc import Mapping
@@ -125,7 +121,6 @@ def event_heading(language: str, event: Event | None) -> str:
 
 
 def _when(language: str, event: Event) -> str:
-    """Return a sitting's day and hours in words."""
     t = partial(text, language)
     if event.ends[:10] > event.starts[:10]:
         first, last = _moment(language, event.starts), _moment(language, event.ends)

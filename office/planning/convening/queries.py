@@ -1,8 +1,4 @@
-"""Reads the settings, a notice as it would go out now, and as it went out.
-
-The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
-it was last sent. A masked item shows only its number and sitting.
-"""
+"""Reads the settings, a notice as it would go out now, and as it went out."""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -57,8 +53,6 @@ Papers = dict[str, list[VersionDetails]]  # versions by item
 
 
 class NoticeSettings(Struct, frozen=True, kw_only=True):
-    """The council's settings, with their defaults."""
-
     notice_days: int = usual_days("session_notice")
     answer_days: int = usual_days("session_reply")
     document_days: int = usual_days("session_documents")
@@ -94,7 +88,6 @@ class SentNotice(Struct, frozen=True, kw_only=True):
 
 
 def load_notice_settings(connection: Connection) -> NoticeSettings:
-    """Return the council's settings for notices, or the defaults if it has saved none."""
     row = connection.execute(select(settings)).first()
     customs = convert(row, NoticeSettings, from_attributes=True) if row else NoticeSettings()
     if row and row.days_unchosen:
@@ -193,7 +186,6 @@ def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> li
 
 
 def issue_of(connection: Connection, session: int) -> SentNotice | None:
-    """Return the notice that was sent for a session, or None."""
     return next(iter(issues_where(connection, issues.c.session == session)), None)
 
 

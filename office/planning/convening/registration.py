@@ -1,9 +1,4 @@
-"""Enters a notice in the outgoing register, which gives it a number or accepts a typed one.
-
-The notice convenes a session's delegates, and `Summons` is its content. An edition is one of its
-entries in the register, where the subject `convening:<session>` identifies it. A notation is a
-paper's full number as written.
-"""
+"""Enters a notice in the outgoing register, which gives it a number or accepts a typed one."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -32,7 +27,6 @@ ADDRESSEES = text(LANGUAGES[0], "convening.addressees")
 
 
 def blank_labels(language: str, blanks: Sequence[str]) -> str:
-    """Return the labels of these blank fields, joined by commas."""
     return ", ".join(text(language, f"convening.slot_{name}") for name in blanks)
 
 
@@ -65,7 +59,6 @@ def update_signer(tx: Change, session: int, signer: str) -> None:
 
 
 def _find_unnumbered(connection: Connection, session: int) -> OutgoingPaper | None:
-    """Return the notice's entry in the register that waits for a number, or None."""
     is_waiting = outgoing.c.state == operations.State.ENTERED
     papers = list_papers(connection, outgoing.c.subject == f"{SUBJECT}{session}", is_waiting)
     return next(iter(papers), None)

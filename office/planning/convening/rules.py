@@ -1,6 +1,4 @@
 """The content of a convening notice, the masking of its secret items, and their documents' state.
-
-A masked item shows only its number and sitting.
 """
 
 import re

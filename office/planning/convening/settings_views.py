@@ -1,7 +1,4 @@
-"""The council's settings for notices: its days, its reminders and its own template.
-
-The notices are those that convene a session. `customs` are these settings.
-"""
+"""The council's settings for notices: its days, its reminders and its own template."""
 
 import io
 from collections.abc import Mapping

@@ -1,8 +1,4 @@
-"""Finds the signed notice that delegates may have.
-
-An issue is a session's convening notice as it was last sent to the delegates. An edition is the
-signed paper's entry in the outgoing register.
-"""
+"""Finds the signed notice that delegates may have."""
 
 from sqlalchemy import Connection
 

@@ -52,8 +52,6 @@ notices = Table(
 
 
 class StoredDetails(Record, frozen=True):
-    """What the clerk has typed for a session's notice."""
-
     stored_in = notices
 
     id: int
@@ -102,8 +100,6 @@ replies = Table(
 
 
 class ConveningReply(Record, frozen=True):
-    """A delegate's reply to a session's notice."""
-
     stored_in = replies
 
     id: int

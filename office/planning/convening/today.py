@@ -1,8 +1,4 @@
-"""To-dos about the convening notice on the office's first page ("Việc hôm nay").
-
-The clerk sends it and follows it up, and a delegate answers it. An issue is the notice as it was
-last sent.
-"""
+"""To-dos about the convening notice on the office's first page ("Việc hôm nay")."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -27,7 +23,6 @@ LOOK_AHEAD = timedelta(days=14)
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """Return the to-dos about notices: a delegate's replies, and an organizer's sending."""
     sessions, todos = upcoming_sessions(request), list[Todo]()
     if request.user.first_session(DELEGATES):
         todos += _reply_todos(request)

@@ -1,8 +1,4 @@
-"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it.
-
-The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
-it was last sent. A folder holds the documents of one agenda item.
-"""
+"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -53,8 +49,6 @@ BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class ItemStatus(NamedTuple):
-    """An item with its documents."""
-
     line: AgendaLine
     day: date | None
     issued: int
@@ -64,7 +58,6 @@ class ItemStatus(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the notice, the state of its documents, and whom it has reached."""
     context = get_session(request)
     roster = roster_of(context.meeting)
     issuing = load_chosen(request, outgoing.c.subject == f"{queries.SUBJECT}{context.number}")
@@ -140,7 +133,6 @@ def register(request: PageRequest) -> Response:
 
 
 def trial(request: PageRequest) -> Response:
-    """Queue a trial copy of the notice to the clerk's own address."""
     context, person = get_session(request), request.session.person
     address = addresses(request.db).get(person)
     if address is None:
@@ -153,7 +145,6 @@ def trial(request: PageRequest) -> Response:
 
 
 def details(request: PageRequest) -> Response:
-    """Show the form for the notice's number, date, signer and deadline for replies."""
     context = get_session(request)
     form = _details_form(request.db, request, context)
     return render(request, "convening/details.html", held=context, form=form)
@@ -187,7 +178,6 @@ def _details_form(
 
 
 def preview(request: PageRequest) -> Response:
-    """Show what a delegate will read."""
     context = get_session(request)
     summons = _require_draft(request.db, request, context)
     papers = queries.papers_for_all(request.db, context.number, context.meeting)
@@ -257,7 +247,6 @@ def _delivery(
 def notice_context(
     request: PageRequest, summons: Summons, papers: queries.Papers
 ) -> dict[str, object]:
-    """Return the values of the macro `notice`."""
     language = request.user.language
     facts, heading = values_of(summons, language, None), partial(event_heading, language)
     return {"summons": summons, "papers": papers, "said": facts, "heading_of": heading}

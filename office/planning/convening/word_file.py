@@ -171,7 +171,6 @@ def _without_hidden_text(document: Document, package: ZipFile) -> Document:
 
 
 def _parts(document: Document) -> list[Element]:
-    """Return the body, headers and footers."""
     parts = document.part.package.iter_parts()
     return [part.element for part in parts if isinstance(part, XmlPart)]
 
@@ -198,7 +197,6 @@ def _visible_text(paragraph: Element) -> str:
 
 
 def _is_agenda(text: str) -> bool:
-    """Return whether a text is the agenda's placeholder and nothing else."""
     match = BRACKETS.fullmatch(text.strip())
     return match is not None and name_in(match) == AGENDA
 

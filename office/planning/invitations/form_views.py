@@ -1,9 +1,4 @@
-"""The one form that sets up a meeting and later changes it.
-
-The meeting is that of a body, such as a committee. An occurrence is one meeting that the form
-creates or changes, alone or in a series. A matter is business that waits for a place on the body's
-agenda. An announcement is what the invitees were last told of a meeting.
-"""
+"""The one form that sets up a meeting and later changes it."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -161,7 +156,6 @@ def _carried_matters(request: PageRequest, form: MeetingForm) -> list[Matter]:
 def _occurrences(
     request: PageRequest, form: MeetingForm, context: SessionContext | None, carried: list[Matter]
 ) -> list[Occurrence]:
-    """Return the meetings that the form changes or, without a `context`, creates."""
     if context:
         return operations.edited_occurrences(request, form, context)
     return operations.new_occurrences(request, form, carried)

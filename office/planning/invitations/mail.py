@@ -48,7 +48,6 @@ class _QueuedMail(Record, frozen=True):
 
 
 def format_time(invitation: InvitationDetails) -> str:
-    """Return the meeting's hours and day."""
     return f"{hours(invitation.starts, invitation.ends)}, {format_iso_date(invitation.starts)}"
 
 
@@ -61,7 +60,6 @@ def new_key(connection: Connection, invitation: InvitationDetails, now: int) -> 
 
 
 def _start_of(invitation: InvitationDetails) -> int:
-    """Return the timestamp at which the meeting starts."""
     return (
         int(datetime.fromisoformat(invitation.starts).replace(tzinfo=HALL_ZONE).timestamp())
         * SECOND

@@ -1,8 +1,4 @@
-"""Compares meetings with what was last announced, and tells each person the difference once.
-
-An announcement is the stored name, time and place that the invitees were last told. A notice is a
-message on a person's own pages in this application, and Zalo is a messaging app.
-"""
+"""Compares meetings with what was last announced, and tells each person the difference once."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping

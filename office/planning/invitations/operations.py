@@ -1,8 +1,6 @@
 """Turns the form into one meeting or a series, and stores replies.
 
-A draft is what an organizer chooses for one meeting. A meeting's usual day is the one that its
-series' pattern gives, before any move for a holiday. A matter is business that waits for a place on
-the body's agenda.
+A meeting's usual day is the one that its series' pattern gives, before any move for a holiday.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,4 @@
-"""Reads announcements, invitations and series, and lists who can be invited.
-
-An announcement is the stored name, time and place that a meeting's invitees were last told.
-"""
+"""Reads announcements, invitations and series, and lists who can be invited."""
 
 from collections.abc import Callable, Iterable, Sequence
 
@@ -71,12 +68,10 @@ def list_invitations(
 def find_invitation(
     connection: Connection, *conditions: ColumnElement[bool]
 ) -> InvitationDetails | None:
-    """Return the first invitation that meets all conditions, or None."""
     return fetch_first(connection, InvitationDetails, _DETAILS.where(*conditions))
 
 
 def get_announcement(connection: Connection, number: int) -> Announcement | None:
-    """Return what was last announced about a meeting, or None if nothing was yet."""
     return fetch_first(connection, Announcement, select(announcements).filter_by(session=number))
 
 

@@ -1,7 +1,4 @@
-"""An invitation and its reply: on a person's own page, by a guest's link, or through the office.
-
-A guest's link holds a secret key that opens their invitation without signing in.
-"""
+"""An invitation and its reply: on a person's own page, by a guest's link, or through the office."""
 
 from pathlib import PurePath
 from typing import Any
@@ -81,7 +78,6 @@ def own(request: PageRequest) -> Response:
 
 
 def own_calendar(request: PageRequest) -> Response:
-    """Download the user's invitation as a calendar file."""
     invitation = _find_invitation(request, get_meeting(request).number, request.session.person)
     return _download_calendar(request, or_404(invitation))
 
@@ -109,12 +105,10 @@ def _call_path(request: PageRequest, context: SessionContext) -> str:
 
 
 def linked_calendar(request: PageRequest) -> Response:
-    """Download the invitation of a guest's link as a calendar file."""
     return _download_calendar(request, _linked_invitation(request))
 
 
 def linked_zalo(request: PageRequest) -> Response:
-    """Show or save a guest's consent to messages by Zalo."""
     return link_consent(request, _linked_invitation(request).address)
 
 

@@ -1,7 +1,6 @@
 """The days of a series, an edited agenda, and who or what is booked twice.
 
-A series is a meeting that repeats. `works` says whether a day is a working day. A matter is
-business from elsewhere in the office, such as a draft, that is linked to an agenda item.
+`works` says whether a day is a working day.
 """
 
 import re

@@ -43,8 +43,6 @@ announcements = Table(
 
 
 class Announcement(Record, frozen=True):
-    """A meeting as it was last announced to its invitees, and its place in a series."""
-
     stored_in = announcements
 
     id: int
@@ -82,8 +80,6 @@ invitations = Table(
 
 
 class Invitation(Record, frozen=True):
-    """One person's invitation to a meeting, with their reply."""
-
     stored_in = invitations
 
     id: int

@@ -43,7 +43,6 @@ from office.sessions.session.access import SessionContext
 
 
 def index(request: PageRequest) -> Response:
-    """List the coming or past meetings of bodies that the user may know of."""
     return render(
         request,
         "invitations/list.html",
@@ -53,7 +52,6 @@ def index(request: PageRequest) -> Response:
 
 
 def _listing(request: PageRequest) -> dict[str, Any]:
-    """Return the list's values: a page of coming or past meetings, and the user's invitations."""
     timing = request.site.sessions.schedule().timing
     past = request.query.get("view") == "past"
     chosen = request.query.get("body", "")

@@ -1,8 +1,4 @@
-"""What the roster, the profile and the last session say about a session on a given day.
-
-The roster is the council's dated register of delegates, and the profile has its name and venue. The
-outgoing chair is the last term's, who presides over a new term's first session.
-"""
+"""What the roster, the profile and the last session say about a session on a given day."""
 
 from datetime import date
 

@@ -1,7 +1,4 @@
-"""The next session's number, name and signers.
-
-The signers are its chair and secretary. A plan is the session as it will be stored.
-"""
+"""The next session's number, name and signers."""
 
 import re
 from collections.abc import Iterable
@@ -49,7 +46,6 @@ def is_of_term(session: Session, term: str, since: str) -> bool:
 
 
 def used_numbers(sessions: Iterable[Session], term: str, since: str = "") -> set[int]:
-    """Return the numbers of the sessions in a term."""
     return {number_of(session) for session in sessions if is_of_term(session, term, since)}
 
 
@@ -105,7 +101,6 @@ def with_signers(plan: Plan, chair: Person, secretary: str) -> Plan:
     stays = any(person.id == secretary and Role.SECRETARY in person.roles for person in plan.people)
 
     def appointed(person: Person) -> Person:
-        """Return the person with the roles that they have after this choice."""
         if person.id == secretary:
             return with_role(person, Role.SECRETARY)
         if person.id == chair.id:

@@ -91,7 +91,6 @@ def _page(
     error: UserError | None = None,
     questions: Sequence[Question] = (),
 ) -> Response:
-    """Show the form, with the questions on its programme."""
     return render(
         request,
         "next_session/form.html",
@@ -108,7 +107,6 @@ def _answer_prefix(form: NextSessionForm) -> str:
 
 
 def _plan(request: PageRequest, form: NextSessionForm, reading: Reading | None) -> Plan:
-    """Return the whole plan of the session that a valid form describes."""
     language = request.site.auth.settings.language
     starts = form.starts.data
     plan = with_signers(form.proposal.plan, form.chairs[form.chair.data], form.secretary.data)
@@ -131,7 +129,6 @@ def _plan(request: PageRequest, form: NextSessionForm, reading: Reading | None) 
 
 
 def _read_programme(request: PageRequest, form: NextSessionForm) -> Reading:
-    """Read the pasted programme with the clerk's answers."""
     prefix, first_day = _answer_prefix(form), str(form.starts.data)
     answers = {
         name.removeprefix(prefix): answer

@@ -1,10 +1,4 @@
-"""The page of one case with its answer: for the lead, and for the centre that writes for it.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. It may type in
-the lead's paper answer (`on_paper`). Proof is a photo of the finished work. `access.lost` means
-that the visitor's body no longer leads the case.
-"""
+"""The page of one case with its answer: for the lead, and for the centre that writes for it."""
 
 from starlette.responses import Response
 
@@ -130,7 +124,6 @@ def _send(tx: Change, request: PageRequest, draft: CaseAnswer, form: AnswerForm)
 
 
 def _undo(request: PageRequest, access: CaseAccess) -> Response:
-    """Turn a sent answer back into a draft, unless the centre has acted on it."""
     change_id = parse_id(request.form.get("undo", ""))
     sent_answer = access.case.id, AnswerState.SENT
     with change(request.site.office, access.author, request.now) as tx:
@@ -149,7 +142,6 @@ def _undo(request: PageRequest, access: CaseAccess) -> Response:
 
 
 def _hand_in_proof(request: PageRequest, access: CaseAccess) -> Response:
-    """Add photos to a case that was closed without proof."""
     if access.lost:
         raise UserError("feedback.moved_on")
     digests, photo_error = proof.store_uploads(request, access.case.id)

@@ -1,9 +1,4 @@
-"""Loads and saves each person's draft answer. It is saved even if the case has moved on.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. `access.lost`
-means that the visitor's body no longer leads the case.
-"""
+"""Loads and saves each person's draft answer. It is saved even if the case has moved on."""
 
 from sqlalchemy import Connection, select
 
@@ -45,7 +40,6 @@ class VisibleAnswers:
         self.start = self.draft or (last if was_returned and access.open else None)
 
     def form(self) -> AnswerForm:
-        """Return the submitted form, or one filled from the draft or the returned answer."""
         start, language = self.start, self.request.user.language
         if "text" in self.request.form or start is None:
             return AnswerForm(language, self.request.form if "text" in self.request.form else None)

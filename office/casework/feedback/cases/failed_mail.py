@@ -15,7 +15,6 @@ from office.kit.notices.failures import MailKind
 
 
 def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the failed mails about cases. The centre's staff share these, as they do the cases."""
     query = failed_links(
         request,
         LINKS,

@@ -1,9 +1,4 @@
-"""What a lead and the centre type on a case.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. `team` names who
-did the work. A `ScreenedForm` checks its texts for personal data.
-"""
+"""What a lead and the centre type on a case."""
 
 from office.casework.feedback.intake import LONGEST_WORDS
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField

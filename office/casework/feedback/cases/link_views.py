@@ -1,9 +1,4 @@
-"""The centre's page of a case's links, and the photos that a link may load.
-
-A case is a citizen's report of a local problem, such as a pothole. A link is a secret URL with
-which an agency (body) answers it without an account. The centre is the staff who screen reports and
-check the answers.
-"""
+"""The centre's page of a case's links, and the photos that a link may load."""
 
 from typing import Any
 
@@ -29,7 +24,6 @@ from office.kit.rendering import render
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
-    """Return what the panel of links needs to know about the requested case."""
     access = get_access(request, connection)
     case = access.case
     return LinkTarget(
@@ -42,7 +36,6 @@ def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
 
 
 def _check_holder(tx: Change, id: int, holder: str) -> None:
-    """Refuse a link for a holder who could not answer the reopened case."""
     case = store.get_case(tx.connection, id)
     if not proof.is_missing(case) and why_cannot_answer(tx.connection, case, holder, tx.now):
         raise UserError(_advice(tx.connection, case, tx.now))
@@ -58,7 +51,6 @@ LINK_PANEL = LinkPanel(LINKS, OUTBOX, "feedback.notice_link", _link_target, _che
 
 
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
-    """Show a case's links, with the form that grants one."""
     links = links or LINK_PANEL.context(request)
     access = get_access(request, request.db)
     advice = _advice(request.db, access.case, request.now)
@@ -68,7 +60,6 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Pass the submitted form to the panel that grants and revokes links."""
     return LINK_PANEL.handle(request, page)
 
 

@@ -1,9 +1,4 @@
-"""A body's cases in its list and in search, and those that wait for the centre today.
-
-A case is a citizen's report of a local problem, such as a pothole. Its body is the agency that must
-answer. The centre is the staff who screen reports and check the answers. A case is unproven if it
-was answered without a photo or the reporter's confirmation.
-"""
+"""A body's cases in its list and in search, and those that wait for the centre today."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -50,7 +45,6 @@ AT_CENTRE = {
 
 
 def _led_by_visitor(request: PageRequest) -> ColumnElement[bool]:
-    """Return the SQL condition for the cases that the visitor's body leads."""
     return permitted(actor_of(request), ANSWER, cases)
 
 
@@ -84,12 +78,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _summary(which: ColumnElement[bool]) -> Select[int, int, date]:
-    """Select the number of matching cases, the first one's id and the earliest running deadline."""
     return select(func.count(), func.min(C.id), func.min(C.due).filter(_OWED)).where(which)
 
 
 def _at_centre(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each kind of work that waits for the centre."""
     t = partial(text, request.user.language)
     for (name, page), which in AT_CENTRE.items():
         total, first, due = request.db.execute(_summary(which)).one()

@@ -1,9 +1,4 @@
-"""The photos that prove an answer, and proof that follows after a case was closed without any.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers. A photo's
-`covered` is the copy that the centre has approved, with faces and number plates painted over.
-"""
+"""The photos that prove an answer, and proof that follows after a case was closed without any."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -43,7 +38,6 @@ def is_missing(case: FeedbackCase) -> bool:
 
 
 def photos_of_answer(connection: Connection, answer: CaseAnswer | None) -> Sequence[CasePhoto]:
-    """Return an answer's photos, oldest first."""
     if answer is None:
         return ()
     query = select(photos).filter_by(answer=answer.id).order_by(photos.c.id)
@@ -157,7 +151,6 @@ def accept(tx: Change, case_id: int) -> None:
 
 
 def _check_missing(tx: Change, case_id: int) -> FeedbackCase:
-    """Return the case, or raise UserError if it no longer lacks proof."""
     case = store.get_case(tx.connection, case_id)
     if not is_missing(case):
         raise UserError("feedback.moved_on")

@@ -1,8 +1,4 @@
-"""The centre reads what a reporter has added, and relays it to the lead or withholds it.
-
-The centre is the staff who screen reports and check the answers. The lead is the body (agency) that
-must answer. It never sees the reporter's own words.
-"""
+"""The centre reads what a reporter has added, and relays it to the lead or withholds it."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -24,7 +20,6 @@ from office.kit.rendering import render
 
 
 def page(request: PageRequest) -> Response:
-    """Show the reporter's new words with a proposed text for the lead, or save the decision."""
     case = get_permitted_case(request.db, request, SCREEN)
     source = additions.next_to_relay(request.db, case)
     reporter_texts = ReporterTexts(request.db, request, source.id)

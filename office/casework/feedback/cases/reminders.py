@@ -1,8 +1,4 @@
-"""When the lead of a case is reminded of its deadline.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. This module only configures `Reminders`, which sends them.
-"""
+"""When the lead of a case is reminded of its deadline."""
 
 from datetime import date
 
@@ -27,7 +23,6 @@ _ASSIGNERS = select(steps.c.actor).where(
 
 
 def _notice(case: DueCase, today: date) -> str:
-    """Return the catalogue key of a case's reminder on a day."""
     return "feedback.notice_late" if case.due < today else "feedback.notice_soon"
 
 

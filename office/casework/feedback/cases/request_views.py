@@ -1,9 +1,4 @@
-"""The forms with which an agency asks for more time, asks the reporter, or hands a case back.
-
-A case is a citizen's report of a local problem, such as a pothole. A link is a secret URL that
-opens one case without an account. `on_paper` means that the office's staff enter the request for
-the agency.
-"""
+"""The forms with which an agency asks for more time, asks the reporter, or hands a case back."""
 
 from collections.abc import Callable
 from typing import Any
@@ -38,7 +33,6 @@ ACTS: dict[str, tuple[type[Form], Work]] = {
 
 
 def page(name: str, request: PageRequest) -> Response:
-    """Show the form of the named request, or submit it."""
     access = get_access(request, request.db)
     form_class, _ = ACTS[name]
     form, error = form_class(request.user.language, request.form or None), None
@@ -63,7 +57,6 @@ def page(name: str, request: PageRequest) -> Response:
 
 
 def _perform(tx: Change, request: PageRequest, name: str, form: Form) -> str:
-    """Carry out the named request, if the body can still answer the case."""
     access = get_access(request, tx.connection)
     if not access.open:
         raise UserError("cases.no_longer_open")

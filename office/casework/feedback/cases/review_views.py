@@ -1,9 +1,4 @@
-"""The centre compares an answer with the report, and publishes or returns it.
-
-The centre is the staff who screen citizens' reports (cases). The lead is the body (agency) that
-must answer. Proof is a photo of the finished work, and it has `passed` once the centre has approved
-it.
-"""
+"""The centre compares an answer with the report, and publishes or returns it."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -49,7 +44,6 @@ class Review:
 def page(
     request: PageRequest, form: ReviewForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show the answer beside the report, with the form that publishes or returns it."""
     id, settings = parse_id(request.path["id"]), request.site.auth.settings
     others = select(cases.c.id).filter_by(state=State.REVIEWING).where(cases.c.id != id)
     review = Review(request.db, id)
@@ -80,7 +74,6 @@ def _form(request: PageRequest, review: Review) -> ReviewForm:
 
 
 def decide(request: PageRequest) -> Response:
-    """Handle the submitted review, and go on to the review or to the photos."""
     review = Review(request.db, parse_id(request.path["id"]))
     form = _form(request, review)
     accepted = form.accepted()
@@ -97,7 +90,6 @@ def decide(request: PageRequest) -> Response:
 
 
 def _apply_decision(tx: Change, request: PageRequest, form: ReviewForm) -> str:
-    """Save the edited wording, and publish, accept or return the answer as the clerk chose."""
     case_id, action = parse_id(request.path["id"]), request.form.get("act", "")
     review = Review(tx.connection, case_id)
     if review.seen != request.form.get("seen"):

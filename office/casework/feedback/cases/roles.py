@@ -1,9 +1,4 @@
-"""Decides for which body a visitor writes on a case, and whether that body still leads it.
-
-A case is a citizen's report of a local problem, such as a pothole. The body that leads it is the
-agency that must answer. The centre is the staff who screen reports and check the answers. A link is
-a secret URL that opens one case without an account.
-"""
+"""Decides for which body a visitor writes on a case, and whether that body still leads it."""
 
 from typing import NamedTuple
 
@@ -46,7 +41,6 @@ class CaseAccess(NamedTuple):
 
     @property
     def home(self) -> str:
-        """The path of the case's page for this visitor."""
         if self.link:
             return self.link
         return f"{PATH}/{self.case.id}/answer" if self.on_paper else f"{WORK}/{self.case.id}"
@@ -73,7 +67,6 @@ def get_access(request: PageRequest, connection: Connection) -> CaseAccess:
 
 
 def _by_link(request: PageRequest, connection: Connection) -> CaseAccess:
-    """Return the access of a visitor who has come by a link, without an account."""
     link = LINKS.authenticate(request, connection)
     case = store.get_case(connection, link.feedback)
     path = f"{LINKS.keys.path}/{request.path['key']}"

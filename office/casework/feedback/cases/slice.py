@@ -1,8 +1,4 @@
-"""Registers a lead's pages, and the centre's for entering and checking an answer.
-
-A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
-that must answer. The centre is the staff who screen reports and check the answers.
-"""
+"""Registers a lead's pages, and the centre's for entering and checking an answer."""
 
 from functools import partial
 
@@ -39,13 +35,11 @@ LINK_PATH = f"{LINKS.keys.path}/{{key}}"
 def _request_page(
     home: str, allowed: Allowed, name: str, doors: tuple[Door, ...] = STAFF_DOOR
 ) -> Page:
-    """Return the page of one of the short forms in `request_views`."""
     handler = partial(request_views.page, name)
     return Page(f"{home}/{name.replace('_', '-')}", allowed, handler, handler, doors=doors)
 
 
 def _lead_pages(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
-    """Return the pages on which a lead works, below the path `home`."""
     return [
         Page(home, allowed, answer_views.page, answer_views.act, file=True, doors=doors),
         *(

@@ -1,9 +1,4 @@
-"""Turns a clerk's form into a case. Little is refused, because its slip may be printed already.
-
-A case is a citizen's report of a local problem, such as a pothole. A slip is the printed receipt
-for a report made at a counter, with a look-up code and a secret number. Codes are reserved in
-advance, so a slip can be printed offline. `sending` is the key of the form that used a code.
-"""
+"""Turns a clerk's form into a case. Little is refused, because its slip may be printed already."""
 
 import re
 
@@ -39,7 +34,6 @@ _SENDING = re.compile(r"[0-9a-f]{16,40}")
 
 
 def form_line(request: PageRequest, name: str) -> str:
-    """Return a field of the form as one cleaned line of limited length."""
     return within(tidy(clean_input(request.form.get(name, ""))), LONGEST_LINE)
 
 

@@ -1,9 +1,7 @@
 """The page for a reporter who comes back to the counter.
 
 The clerk reads out the status of their report (case), and records their reply to a question or
-their verdict on whether it is solved. A slip is the printed receipt for a report made at a counter,
-with a look-up code and a secret number. The centre is the staff who screen reports and check the
-answers. A look is a logged viewing of a reporter's identity.
+their verdict on whether it is solved.
 """
 
 from base64 import b64encode
@@ -116,7 +114,6 @@ def _apply_response(tx: Change, request: PageRequest, case_id: int) -> str:
 
 
 def _log_visit(tx: Change, case_id: int, action: str) -> None:
-    """Log a visit to the counter."""
     payload = {"feedback": case_id, "person": tx.by.actor, "act": action, "at": tx.now}
     tx.connection.execute(visits.insert().values(payload))
 

@@ -2,8 +2,6 @@
 
 Anybody may know a code, so only the number shows that a slip is somebody's own. The reporter's key
 never leaves the hub: a clerk who has seen a slip cannot act with it on the portal.
-
-A slip is the receipt for a report made at a counter. `seal` is the server's secret key.
 """
 
 import re
@@ -48,7 +46,6 @@ def is_number(seal: Key, code: str, raw_value: str) -> bool:
 
 
 def reserve(connection: Connection, person: str, now: int) -> str:
-    """Reserve a new code for a clerk, and return it."""
     code = new_code(connection, codes)
     connection.execute(codes.insert().values(code=code, person=person, at=now, sending=""))
     return code
@@ -66,14 +63,12 @@ def reserve_block(connection: Connection, person: str, now: int) -> list[str]:
 
 
 def slip_of(settings: Settings, code: str) -> dict[str, str]:
-    """Return the values to print on the slip with this code."""
     number = number_of(identity.key_of(settings), code)
     qr = qr_data_uri(f"{settings.portal_url}/feedback/{code}")
     return {"code": code, "pairs": format_code(code), "number": format_code(number), "qr": qr}
 
 
 def format_spoken_day(language: str, day: date) -> str:
-    """Return a day as the clerk reads it out, with its weekday."""
     return format_weekday(language, day, 0)  # always with its year
 
 

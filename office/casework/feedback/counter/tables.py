@@ -1,8 +1,4 @@
-"""The codes that counters hold, and what people have done with their slips. Neither is logged.
-
-A slip is the printed receipt for a report made at a counter, with a look-up code and a secret
-number. A counter reserves codes in advance, so that it can print slips offline.
-"""
+"""The codes that counters hold, and what people have done with their slips. Neither is logged."""
 
 from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, Table
 

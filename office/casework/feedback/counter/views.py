@@ -1,9 +1,4 @@
-"""The counter's page, and what its script asks. See static/counter.js.
-
-At the counter, a clerk takes down a citizen's report, which becomes a case. A slip is the printed
-receipt for a report made at a counter, with a look-up code and a secret number. The script reserves
-codes in blocks, so that it can print slips offline.
-"""
+"""The counter's page, and what its script asks. See static/counter.js."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -45,7 +40,6 @@ _AT_COMMUNE = PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER
 def page(
     request: PageRequest, slip: dict[str, str] | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show the form for a report, and the `slip` of one that was just saved."""
     commune_office = next(
         (post.unit_name for post in request.user.posts() if post.role in _AT_COMMUNE), ""
     )
@@ -88,7 +82,6 @@ def refresh_token(request: PageRequest) -> Response:
 
 @json_errors
 def save(request: PageRequest) -> Response:
-    """Store a report that the page's script sends, and return its code."""
     case, warning = operations.receive_form(request)
     note = warning and error_message(request.user.language, warning)
     saved = {"key": request.form.get("key"), "code": case.code}
@@ -161,7 +154,6 @@ def _similar_cases(
 
 
 def _describe_similar(request: PageRequest, case: FeedbackCase, content: str) -> dict[str, str]:
-    """Return a similar case as the script shows it."""
     people = text(request.user.language, "cases.people", count=case.people)
     reason = reason_for(content, screened_text(case))
     why = reason.format(request.user.language) if any(reason) else ""

@@ -19,8 +19,6 @@ BATCH = 200
 
 
 class _ReportedCase(FeedbackCase, frozen=True):
-    """A case with the id of one of its reporters."""
-
     reporter: int
 
 

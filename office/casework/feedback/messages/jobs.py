@@ -1,10 +1,6 @@
 """Queues messages for new reporters and steps.
 
 They are found by polling the tables, so that no code that changes a case can forget a message.
-
-A reporter is a citizen who reported a problem (a case), and a step is an entry in the case's
-history. A sweep looks through the rows added since the last one. In a queue, `link` is the
-reporter's id. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
 from collections.abc import Callable, Sequence

@@ -1,8 +1,4 @@
-"""Writes and sends the queued messages. They hold the code and a link, and nothing of the case.
-
-They go to citizens who reported a problem (a case): by e-mail, SMS or the app Zalo. The code is the
-case's look-up number.
-"""
+"""Writes and sends the queued messages. They hold the code and a link, and nothing of the case."""
 
 from datetime import timedelta
 from functools import partial
@@ -40,8 +36,6 @@ _DAILY_LIMIT_REACHED = "messages.enough_today"
 
 
 class QueuedMessage(Record, frozen=True):
-    """A message to a reporter in any of the three queues."""
-
     id: int
     link: int  # the reporter
     key: str

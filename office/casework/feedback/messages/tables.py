@@ -1,7 +1,6 @@
 """The messages that wait or have left. They hold no contact and no key, and are not logged.
 
-They go to citizens who reported a problem: by e-mail, SMS (`texts`) or the app Zalo. The column
-`link` holds the reporter's id.
+The column `link` holds the reporter's id.
 """
 
 from sqlalchemy import BigInteger, Column, Index, Table, Text
@@ -15,7 +14,6 @@ from office.kit.notices.outbox import mail_table
 
 
 def _messages(name: str) -> Table:
-    """Define a queue of messages to reporters."""
     table = mail_table(name, reporters)
     table.append_column(text_column("receiver"))  # a keyed digest, to count one address's messages
     Index(f"ix_{name}_receiver", table.c.receiver, table.c.at)

@@ -35,8 +35,6 @@ def page(request: PageRequest) -> Response:
 
 
 class ListedMessage(Record, frozen=True):
-    """A queued or sent message, with the id and code of its case."""
-
     feedback: int
     code: str
     key: str
@@ -51,7 +49,6 @@ class ListedMessage(Record, frozen=True):
 
 
 def _newest(connection: Connection, table: Table, *, only_waiting: bool) -> list[ListedMessage]:
-    """Return the latest messages of a queue."""
     query = select(table, cases.c.code, reporters.c.feedback).join_from(table, reporters)
     query = query.join(cases).where(*([table.c.next_at.is_not(None)] if only_waiting else []))
     return fetch_all(connection, ListedMessage, query.order_by(table.c.id.desc()).limit(SHOWN))
@@ -68,6 +65,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _is_stuck(request: PageRequest, table: Table) -> bool:
-    """Return whether a queue has a message that has waited longer than `STUCK_AFTER`."""
     old = select(table.c.id).where(table.c.next_at >= 0, table.c.at < request.now - STUCK_AFTER)
     return bool(request.db.scalar(old.limit(1)))

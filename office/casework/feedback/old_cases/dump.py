@@ -1,8 +1,4 @@
-"""Turns a dump of Open311 requests, JSON or XML, into a sheet. Row 1 is its first request.
-
-Open311 is a standard API for citizens' reports. A sheet is a table in the form that the importer
-reads from a spreadsheet.
-"""
+"""Turns a dump of Open311 requests, JSON or XML, into a sheet. Row 1 is its first request."""
 
 import re
 from typing import Any
@@ -33,7 +29,6 @@ def sheet_of(content: bytes, name: str) -> Grid | None:
 
 
 def _from_json(dump: Any) -> list[dict[str, Any]]:
-    """Return the list of requests in a JSON dump, inside whatever wrappers it has."""
     while isinstance(dump, dict):
         dump = next((dump[wrapper] for wrapper in _WRAPPERS if wrapper in dump), [dump])
     if not isinstance(dump, list) or not all(isinstance(entry, dict) for entry in dump):
@@ -42,7 +37,6 @@ def _from_json(dump: Any) -> list[dict[str, Any]]:
 
 
 def _sheet(requests: list[dict[str, Any]], name: str) -> Grid:
-    """Build a table with a heading row and a numbered row for each request."""
     fields = list(dict.fromkeys(field for request in requests for field in request))[:MOST_FIELDS]
     if "requested_datetime" not in fields:
         raise Unreadable("old_cases.no_requests")

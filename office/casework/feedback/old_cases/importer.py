@@ -1,8 +1,4 @@
-"""Connects the reader and the storing of old cases to the kit's importer.
-
-An old case is a citizen's report that is imported from another system. Its identity is the text by
-which it is recognized in a later import.
-"""
+"""Connects the reader and the storing of old cases to the kit's importer."""
 
 from typing import Any
 

@@ -1,8 +1,4 @@
-"""Finds a row's state, kind, commune and body. An unknown word is asked about once for all rows.
-
-The row is a citizen's report that is imported from another system. Its kind is a category such as
-"road", and its body is the agency that must answer.
-"""
+"""Finds a row's state, kind, commune and body. An unknown word is asked about once for all rows."""
 
 from collections.abc import Callable, Iterable
 from datetime import date
@@ -29,8 +25,6 @@ _AS_IS = "none"
 
 
 class NameLookup(Struct, frozen=True):
-    """Matches the words of an imported row to our states, kinds, communes and bodies."""
-
     directory: Directory
 
     def standing(self, row: Row, *, has_end: bool) -> ImportedStatus:

@@ -1,8 +1,4 @@
-"""One imported report, parsed and waiting to be stored.
-
-`identity` recognizes it in a later import, `faults` are the warnings about its row, and `sealed` is
-its encrypted contact.
-"""
+"""One imported report, parsed and waiting to be stored."""
 
 from datetime import date, datetime
 

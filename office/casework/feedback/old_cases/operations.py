@@ -1,9 +1,4 @@
-"""Stores imported rows as cases. They are not public or proven, and nobody is notified.
-
-A case is a citizen's report of a local problem, such as a pothole. Proven means backed by a photo
-or by the reporter. An origin records a case's file and row, with the identity by which a later
-import recognizes it.
-"""
+"""Stores imported rows as cases. They are not public or proven, and nobody is notified."""
 
 import secrets
 from collections.abc import Sequence
@@ -49,7 +44,6 @@ def take_back(tx: Change, change: int) -> None:
 
 
 def _columns(old: OldCase, timing: CaseDeadlines) -> dict[str, Any]:
-    """Return the column values of an imported case, except those of its state."""
     day, (lat, lon) = old.received.date(), old.at or (None, None)
     due = old.due or timing.due(day, old.kind, old.unit).day
     title = gist(old.title or old.text) or text(LANGUAGES[0], f"feedback.kind_{old.kind}")
@@ -67,7 +61,6 @@ def _columns(old: OldCase, timing: CaseDeadlines) -> dict[str, Any]:
 
 
 def _state_columns(old: OldCase) -> dict[str, Any]:
-    """Return the column values for an imported case's state."""
     if old.standing is ImportedStatus.REJECTED:
         return {"state": State.REJECTED, "reason": Reason.OUT_OF_SCOPE, "last_step": Step.REJECTED}
     if old.closed:
@@ -109,7 +102,6 @@ def _add_history(tx: Change, case_id: int, old: OldCase, row: dict[str, Any]) ->
 
 
 def _add_origin(tx: Change, case_id: int, old: OldCase, code: str) -> None:
-    """Record from which file and row a case came."""
     row = {value: getattr(old, value) for value in ("identity", "reference", "file", "line")}
     row |= {"code": code, "faults": " ".join(old.faults), "received_on": old.received.date()}
     row |= {"feedback": case_id, "soundness": "faulty" if old.faults else "sound"}

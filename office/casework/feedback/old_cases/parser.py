@@ -1,8 +1,4 @@
-"""Makes cases of a file's rows and names each fault. All of this runs in a child process.
-
-An old case is a citizen's report that is imported from another system. A block is a run of rows in
-a sheet. `row.why` says why a row is left out, and `row.wanted` that the clerk wants it anyway.
-"""
+"""Makes cases of a file's rows and names each fault. All of this runs in a child process."""
 
 import zlib
 from datetime import date, datetime
@@ -55,7 +51,6 @@ class CaseReader(FormReader, frozen=True, dict=True):
         return FormReader.read(self, draft, content)
 
     def date_fields(self) -> tuple[str, ...]:
-        """Return the names of the fields that hold dates."""
         return DAYS
 
     def arrange(self, blocks: list[Block]) -> None:
@@ -68,7 +63,6 @@ class CaseReader(FormReader, frozen=True, dict=True):
         follow_headings(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
-        """Return a record for each usable row, by the row's id."""
         read = ((row, self._case(row)) for row in rows)
         return {
             row.id: ImportRecord(msgspec.json.encode(case).decode(), row.wanted)

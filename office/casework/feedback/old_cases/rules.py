@@ -11,8 +11,6 @@ from office.kit.tabular.words import first_matching_key
 
 
 class ImportedStatus(StrEnum):
-    """All that another system's state can tell."""
-
     NEW = auto()
     OPEN = auto()
     CLOSED = auto()

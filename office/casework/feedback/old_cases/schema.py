@@ -1,8 +1,4 @@
-"""The columns of a file of cases, and the headings under which cities and Open311 keep them.
-
-A case is a citizen's report of a local problem, such as a pothole. Open311 is a standard API for
-such reports. `_HEADINGS` lists each column's exact headings, and `_HINTS` has patterns for others.
-"""
+"""The columns of a file of cases, and the headings under which cities and Open311 keep them."""
 
 from hub.catalogue import LANGUAGES, text
 from office.casework.feedback.old_cases.rules import STANDINGS
@@ -74,7 +70,6 @@ _HINTS = {
 
 
 def schema() -> Schema:
-    """Describe the table of cases to the file reader."""
     columns = {
         name: (*(text(language, field.key) for language in LANGUAGES), *_HEADINGS.get(name, ()))
         for name, field in RowForm(LANGUAGES[0]).fields.items()

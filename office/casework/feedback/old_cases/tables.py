@@ -27,8 +27,6 @@ origins = Table(
 
 
 class CaseOrigin(Record, frozen=True):
-    """The file and row from which a case was imported."""
-
     stored_in = origins
 
     id: int

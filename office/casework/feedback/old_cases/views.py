@@ -1,8 +1,4 @@
-"""The list of imported cases with their old codes and faults, and taking an import back.
-
-An old case is a citizen's report that is imported from another system. Its origin records its file
-and row. Faults are the warnings about that row.
-"""
+"""The list of imported cases with their old codes and faults, and taking an import back."""
 
 from sqlalchemy import true
 from starlette.responses import Response
@@ -26,7 +22,6 @@ from office.kit.rendering import render
 
 class _CodeColumn(ListColumn):
     def show(self, value: str, language: str) -> str:
-        """Format a look-up code in pairs of digits."""
         return format_code(value)
 
 

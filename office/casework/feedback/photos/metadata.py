@@ -43,5 +43,4 @@ def strip_small_jpeg(content: bytes) -> bytes | None:
 
 
 def _is_small(frame: bytes) -> bool:
-    """Return whether a JPEG frame header gives a size of at most `SIDE` each way."""
     return all(0 < int.from_bytes(side) <= SIDE for side in (frame[5:7], frame[7:9]))

@@ -1,9 +1,4 @@
-"""Stores a photo that came to a page of the office, and finds a case's photos.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. A photo's `covered` is the copy that the centre has approved,
-with faces and number plates painted over. `apart` runs a function in a child process.
-"""
+"""Stores a photo that came to a page of the office, and finds a case's photos."""
 
 import io
 from collections.abc import Sequence
@@ -50,7 +45,6 @@ def prepare_photo(settings: Settings, content: bytes, *, for_citizen: bool = Fal
 
 
 def awaits_review(photo: CasePhoto) -> bool:
-    """Return whether the centre has neither approved nor held back a photo."""
     return photo.boxes is None and not photo.covered
 
 

@@ -1,8 +1,4 @@
-"""The page on which the centre covers and approves photos, and the download of a photo.
-
-The centre is the staff who screen citizens' reports (cases). To cover is to paint over faces and
-number plates. The lead is the body (agency) that must answer.
-"""
+"""The page on which the centre covers and approves photos, and the download of a photo."""
 
 import io
 from urllib.parse import urlencode
@@ -76,7 +72,6 @@ def review(request: PageRequest) -> Response:
 
 
 def _store_covered(request: PageRequest, photo: CasePhoto, boxes: list[Box]) -> str:
-    """Store a copy of a photo with the boxes painted over, and return its digest."""
     settings = request.site.auth.settings
     content = apart(bytes, cover_regions, _scanned_original(settings, photo), boxes)
     return save_file(request.site.office, settings, io.BytesIO(content), request.now)

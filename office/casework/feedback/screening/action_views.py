@@ -1,9 +1,4 @@
-"""Shows the form of an action on a case, carries the action out, and undoes it.
-
-A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
-history. The queue holds the reports that wait for screening. A revision is one row's values before
-and after a logged change.
-"""
+"""Shows the form of an action on a case, carries the action out, and undoes it."""
 
 from typing import Any
 
@@ -36,7 +31,6 @@ def skipped(request: PageRequest) -> list[int]:
 
 
 def skip_query(*ids: int) -> str:
-    """Return the query string that skips these reports in the queue."""
     return f"skip={'-'.join(map(str, ids))}"
 
 
@@ -54,7 +48,6 @@ def last_step_id(connection: Connection, case: FeedbackCase) -> int:
 
 
 def page(name: str, request: PageRequest) -> Response:
-    """Show the form of the named action, or carry it out."""
     error = None
     if request.form and "check" not in request.form:
         try:

@@ -1,10 +1,4 @@
-"""What the centre can do to one case, each with its form and the cases that it fits.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. The lead is the body (agency) that must answer. A letter is a
-complaint or denunciation, which has its own register. A form's `beside` are further texts to check
-for personal data.
-"""
+"""What the centre can do to one case, each with its form and the cases that it fits."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
@@ -62,12 +56,10 @@ class CaseAction(NamedTuple):
     final: bool = False  # no undo
 
     def fits(self, connection: Connection, case: FeedbackCase) -> bool:
-        """Return whether the action is possible for a case now."""
         return case.state in self.states and bool(self.condition(connection, case))
 
 
 def letter_of(connection: Connection, case: FeedbackCase) -> int | None:
-    """Return the id of the letter that a case became, if any."""
     letter_id: int | None = connection.scalar(select(moved.c.letter).filter_by(feedback=case.id))
     return letter_id
 
@@ -105,7 +97,6 @@ def _edit_words(tx: Change, case: FeedbackCase, form: forms.WordsForm) -> None:
 
 
 def form_values(case: FeedbackCase) -> dict[str, Any]:
-    """Return the values with which a case's editing form starts."""
     values = case.as_dict()
     choices = {name: "yes" if values[name] else "no" for name in ("public", "public_place")}
     return {**values, **choices, "commune": str(case.commune or "")}
@@ -114,7 +105,6 @@ def form_values(case: FeedbackCase) -> dict[str, Any]:
 def _words_form(
     connection: Connection, request: PageRequest, case: FeedbackCase
 ) -> forms.WordsForm:
-    """Return the form that edits a case's texts, commune and published answers."""
     initial = form_values(case) | forms.answer_values(connection, case)
     form = forms.words_form_with_answers(connection, case)(connection, request, initial)
     leads = Leads(connection, request.today)
@@ -167,7 +157,6 @@ def _letter_form(connection: Connection, request: PageRequest, _: FeedbackCase) 
 def _blank_form(
     form: type[forms.CaseForm],
 ) -> Callable[[Connection, PageRequest, FeedbackCase], forms.CaseForm]:
-    """Return a function that builds this form without initial values."""
     return lambda connection, request, _: form(connection, request)
 
 
@@ -201,7 +190,6 @@ def _merge(tx: Change, case: FeedbackCase, form: forms.MergeForm) -> None:
 
 
 def _decide_extension(tx: Change, case: FeedbackCase, form: forms.ExtensionForm) -> None:
-    """Grant or refuse the requested extension."""
     granted = form.decision.data == "granted"
     feedback_answers.decide_extension(tx, case.id, granted=granted, why=form.why.data)
 
@@ -294,5 +282,4 @@ ACTS = {
 
 
 def possible_actions(connection: Connection, case: FeedbackCase) -> list[str]:
-    """Return the names of the actions that are possible for a case now."""
     return [name for name, action in ACTS.items() if action.fits(connection, case)]

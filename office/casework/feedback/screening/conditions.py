@@ -1,9 +1,4 @@
-"""The SQL conditions for what waits for the centre, and for each status of a case.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. `NEEDS` names the kinds of work that wait for it. A mark is
-the status that is shown for a case.
-"""
+"""The SQL conditions for what waits for the centre, and for each status of a case."""
 
 from datetime import date
 
@@ -24,7 +19,6 @@ _SAME_BODY = exists().where(
 
 
 def _has_new_photo(case_id: ColumnElement[int]) -> ColumnElement[bool]:
-    """Match a case with a reporter's photo that awaits review."""
     # The functions keep the planner on the index by case.
     return exists().where(
         photos.c.feedback == case_id,

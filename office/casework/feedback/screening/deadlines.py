@@ -1,7 +1,4 @@
-"""When a report must have been screened. The portal tells its reporter the same time.
-
-To screen a citizen's report is to read it, approve its text and choose who answers.
-"""
+"""When a report must have been screened. The portal tells its reporter the same time."""
 
 from datetime import datetime
 

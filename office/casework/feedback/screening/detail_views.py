@@ -1,8 +1,4 @@
-"""The page of one case. The reporter's words are for the centre's staff alone.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers.
-"""
+"""The page of one case. The reporter's words are for the centre's staff alone."""
 
 from typing import Any
 
@@ -51,7 +47,6 @@ def detail_page(request: PageRequest) -> Response:
 
 
 def _for_staff(request: PageRequest, case: FeedbackCase) -> dict[str, Any]:
-    """Return the template's values that only the centre's staff may see."""
     needs = request.db.execute(select(*NEEDS.values()).where(cases.c.id == case.id)).one()
     reporter_texts = ReporterTexts(request.db, request, case.id)
     return {

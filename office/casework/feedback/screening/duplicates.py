@@ -1,8 +1,4 @@
-"""The reports that may be the same case as the one being screened. For the centre's staff alone.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. A kind is a category such as "road".
-"""
+"""The reports that may be the same case as the one being screened. For the centre's staff alone."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -33,8 +29,6 @@ FAR = 500  # metres, beyond which the same words mean another pothole
 
 
 class PossibleDuplicate(NamedTuple):
-    """A case that may be the same as the one being screened, and why."""
-
     case: FeedbackCase
     metres: int | None = None
     same_village: bool = False  # and the same kind

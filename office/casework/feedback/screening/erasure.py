@@ -1,8 +1,4 @@
-"""Erases a citizen's report (case) that holds a state secret, or that moves to the letters.
-
-A letter is a complaint or denunciation. Their register seals (encrypts) the report's words, and a
-writer is the encrypted identity of a person in it. The lead is the body (agency) that must answer.
-"""
+"""Erases a citizen's report (case) that holds a state secret, or that moves to the letters."""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -104,7 +100,6 @@ def move_to_letters(
 
 
 def sender_of_report(connection: Connection, case_id: int) -> int | None:
-    """Return the writer whom a report shares with another register."""
     return next((reporter.sender for reporter in store.list_reporters(connection, case_id)), None)
 
 

@@ -1,9 +1,4 @@
-"""What the centre's staff type about a case.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. The lead is the body (agency) that must answer. A form checks
-its texts for personal data, except the fields in `unscreened`.
-"""
+"""What the centre's staff type about a case."""
 
 from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
@@ -43,8 +38,6 @@ POSITIONS = {REMOVE: "screening.position_remove", KEEP: "screening.position_keep
 
 
 class CaseForm(ScreenedForm):
-    """A form about a case. It can check what was submitted against the database."""
-
     unscreened: Sequence[str] = ("body", "code")  # they only choose a stored row
 
     def __init__(
@@ -69,7 +62,6 @@ class CaseForm(ScreenedForm):
 
 
 def _refuse_personal_numbers(_: Form, field: Field) -> None:
-    """Refuse a field that contains a personal number, such as a phone number."""
     if results := numbers_in(field.data):
         raise Invalid(field, "screening.has_number", number=results[0])
 
@@ -146,7 +138,6 @@ class WordsForm(CaseForm):
         self.commune.choices = {str(commune.id): commune.title for commune in ordered}
 
     def columns(self, case: FeedbackCase) -> dict[str, Any]:
-        """Return the column values that the form sets on the case."""
         commune = parse_id(self.commune.data) or None
         same = commune == case.commune
         place = case.place if same else self.commune.choices.get(self.commune.data, "")
@@ -170,7 +161,6 @@ def words_form_with_answers(connection: Connection, case: FeedbackCase) -> type[
 
 
 def answer_values(connection: Connection, case: FeedbackCase) -> dict[str, str]:
-    """Return the initial values of the fields that `words_form_with_answers` adds."""
     published = _published_answers(connection, case)
     return {
         f"{name}_{answer.id}": getattr(answer, name)
@@ -185,8 +175,6 @@ def _published_answers(connection: Connection, case: FeedbackCase) -> Sequence[C
 
 
 class ScreenForm(WordsForm):
-    """Screens a new report: its approved text, its lead and its urgency."""
-
     body = TextField("screening.body", required=True)
     urgent = ChoiceField("screening.urgent", YES_NO, default="no")
     lead = Body("")
@@ -196,8 +184,6 @@ class ScreenForm(WordsForm):
 
 
 class PassForm(CaseForm):
-    """Passes a case to another body."""
-
     body = TextField("screening.body", required=True, width=6)
     why = LongTextField(
         "office.reason", required=True, longest=1000, validators=[_refuse_personal_numbers]
@@ -208,15 +194,11 @@ class PassForm(CaseForm):
 
 
 class PersonForm(CaseForm):
-    """Names the official who is to answer."""
-
     person = NameField("screening.person", required=True, width=6)
     is_same_person = False  # the body's only account gave the first answer
 
 
 class ElsewhereForm(CaseForm):
-    """Rejects a report, and tells the reporter where to turn instead."""
-
     reason = ChoiceField("office.reason", ELSEWHERE, default=Reason.OUT_OF_SCOPE)
     where_to = LongTextField("screening.where_to", required=True, longest=1000)
 
@@ -240,8 +222,6 @@ class ReplyForm(CaseForm):
 
 
 class ExtensionForm(CaseForm):
-    """Grants or refuses the lead's request for more time."""
-
     decision = ChoiceField("screening.decision", DECISIONS, required=True)
     why = LongTextField("office.reason", required=True, longest=1000)
 
@@ -251,14 +231,10 @@ class RemindForm(CaseForm):
 
 
 class LetterForm(CaseForm):
-    """Moves a report to the register of complaints and denunciations."""
-
     unscreened = ("neutral",)  # its field has a stricter check
     kind = ChoiceField("triage.kind", LETTERS, required=True)
     neutral = NeutralSummaryField()
 
 
 class SecretForm(CaseForm):
-    """Confirms that a report holds a state secret and is to be erased."""
-
     sure = ChoiceField("screening.sure", {"yes": "screening.yes"}, required=True)

@@ -1,7 +1,4 @@
-"""Shows a reporter's identity to staff who give a reason, and lists every such look.
-
-A reporter is the citizen who reported a problem (a case). A look is one logged viewing.
-"""
+"""Shows a reporter's identity to staff who give a reason, and lists every such look."""
 
 from sqlalchemy import false, select
 from starlette.responses import Response
@@ -73,7 +70,6 @@ def _look(request: PageRequest) -> list[identity.Contact]:
 
 
 def list_looks(request: PageRequest) -> Response:
-    """List or export the recorded looks at contacts."""
     filters = look_filters(request, ("person", "code", "from", "to"))
     names = accounts.names(request.site.auth)
     try:

@@ -1,8 +1,4 @@
-"""Restarts a case's clock when its reporter has not replied in time, and mends earlier merges.
-
-A case is a citizen's report of a local problem, such as a pothole. A question to its reporter stops
-the clock, so that the wait is added to its deadline.
-"""
+"""Restarts a case's clock when its reporter has not replied in time, and mends earlier merges."""
 
 from datetime import timedelta
 

@@ -1,7 +1,4 @@
-"""The centre's list, its export, and setting chosen reports aside as spam.
-
-The centre is the staff who screen citizens' reports, and the list shows those reports (cases).
-"""
+"""The centre's list, its export, and setting chosen reports aside as spam."""
 
 from dataclasses import replace
 
@@ -33,7 +30,6 @@ from office.kit.rights import Actor, actor_of, permitted, require
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
-    """Return the SQL condition for the cases that the visitor may read."""
     return permitted(actor_of(request), READ, cases)
 
 

@@ -1,9 +1,4 @@
-"""What the centre's list shows and filters by.
-
-The centre is the staff who screen citizens' reports (cases). A mark is the status that is shown for
-a case. A need is a kind of work that waits for the centre. A selection is the user's filters,
-search words and order.
-"""
+"""What the centre's list shows and filters by."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -117,7 +112,6 @@ class CaseListing(Listing):
         return [id for titled_column in titled_columns for id in titled_column.titles]
 
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
-        """Yield a selection's conditions. Search words that form a look-up code match by code."""
         if code := code_in(selection.words):
             yield cases.c.code == code
         yield from super()._conditions(replace(selection, words="") if code else selection)
@@ -167,7 +161,6 @@ def listing_on(connection: Connection, today: date) -> CaseListing:
 
 
 def cells_on_day(case: FeedbackCase, today: date) -> dict[str, Any]:
-    """Return a case's cells for the list or an export, with its status on that day."""
     status = {"state": str(mark_of(case, today)), "days_late": days_late(case, today)}
     return {**case.as_dict(), **status, "code": format_code(case.code)}
 

@@ -1,8 +1,4 @@
-"""Hands a merged body's open cases and time limits to its successor.
-
-A body is an agency that answers citizens' reports (cases). A link is a secret URL that opens one
-case without an account.
-"""
+"""Hands a merged body's open cases and time limits to its successor."""
 
 from sqlalchemy import select
 

@@ -1,8 +1,4 @@
-"""Finds a page among years of cases, with at most one pass over them.
-
-A case is a citizen's report of a local problem, such as a pothole. A selection is the user's
-filters, search words and order.
-"""
+"""Finds a page among years of cases, with at most one pass over them."""
 
 from collections.abc import Sequence
 from dataclasses import replace

@@ -34,7 +34,6 @@ def first_contacts(connection: Connection, settings: Settings, ids: list[int]) -
 
 
 def _address(connection: Connection, settings: Settings, reporter: Reporter) -> str:
-    """Return a reporter's phone number, or else their e-mail address, or else ""."""
     try:
         contact = identity.contact_of(connection, settings, reporter)
     except UserError:  # sealed by a key that is lost

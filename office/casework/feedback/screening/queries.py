@@ -1,10 +1,4 @@
-"""What the centre reads beside a case: the reporters' words, and the bodies that may lead it.
-
-A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
-screen reports and check the answers. The lead is the body (agency) that must answer. A look is a
-logged viewing of a reporter's identity. `decides` marks the first reporter, who alone says whether
-the case is solved.
-"""
+"""What the centre reads beside a case: the reporters' words, and the bodies that may lead it."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -46,7 +40,6 @@ def get_permitted_case(
 
 
 def preview_of(request: PageRequest, case: FeedbackCase) -> str:
-    """Return the address of a case's preview on the portal, or "" without a portal."""
     settings = request.site.auth.settings
     return preview_url(settings, case.id, request.now) if settings.portal_url else ""
 

@@ -1,8 +1,4 @@
-"""The screening queue: one report at a time, with the reporter's words and what is proposed.
-
-To screen a citizen's report (case) is to approve its text and route it to its lead, the body
-(agency) that must answer.
-"""
+"""The screening queue: one report at a time, with the reporter's words and what is proposed."""
 
 from functools import partial
 from typing import Any
@@ -43,7 +39,6 @@ from office.kit.rendering import render
 
 
 def count_unscreened(connection: Connection) -> int:
-    """Return how many reports wait for screening."""
     return connection.scalar(select(func.count()).where(UNSCREENED)) or 0
 
 
@@ -67,7 +62,6 @@ def next_report(request: PageRequest) -> Response:
 
 
 def screen_report(request: PageRequest) -> Response:
-    """Show the screening form of one report, or submit it."""
     error = None
     try:
         if request.form.get("save") == "preview":
@@ -214,7 +208,6 @@ def _render_page(
 
 
 def _page_context(request: PageRequest, case: FeedbackCase, leads: Leads) -> dict[str, Any]:
-    """Return the template's values for everything around the form."""
     skipped, by = action_views.skipped(request), due_by(request.db, case.received_at)
     values: dict[str, Any] = {
         "commune_leads": {id: lead for id in leads.places if (lead := leads.of_commune(id))},

@@ -1,8 +1,4 @@
-"""The page of the centre's switches, and of the deadlines by body and kind.
-
-The centre is the staff who screen citizens' reports, and the switches are its settings. A limit is
-the working days to answer, for an agency (body), a category of report (kind) or both.
-"""
+"""The page of the centre's switches, and of the deadlines by body and kind."""
 
 from functools import partial
 
@@ -34,7 +30,6 @@ RULES = ("case_answer", "case_urgent", "case_again", "case_question")
 
 
 def _up_to(most: int, _: Form, field: Field) -> None:
-    """Refuse a number outside the range from 1 to `most`."""
     if not 1 <= field.data <= most:
         raise Invalid(field, "screening.out_of_range", most=most)
 
@@ -109,7 +104,6 @@ def _save(tx: Change, form: SwitchesForm) -> int:
 
 
 def edit_limit(request: PageRequest) -> Response:
-    """Save or delete a limit."""
     if "drop" in request.form:
         run_idempotent(request, partial(_delete_limit, parse_id(request.form["drop"])))
     elif not save_form(request, partial(_limit_form, request), _save_limit):
@@ -124,7 +118,6 @@ def _limit_form(request: PageRequest, connection: Connection) -> LimitForm:
 
 
 def _save_limit(tx: Change, form: LimitForm) -> int:
-    """Add or update the time limit for a body and kind, and return its id."""
     scope = {"unit": parse_id(form.unit.data) or None, "kind": form.kind.data}
     if existing := tx.connection.scalar(select(limits.c.id).filter_by(**scope)):
         tx.update(limits, existing, days=form.days.data)

@@ -1,8 +1,4 @@
-"""The reports that became letters or petitions, and an index for the centre's list.
-
-A letter is a complaint or denunciation, which has its own register. The centre is the staff who
-screen reports and check the answers.
-"""
+"""The reports that became letters or petitions, and an index for the centre's list."""
 
 from sqlalchemy import Column, ForeignKey, Index, Integer, Table
 

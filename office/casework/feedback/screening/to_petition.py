@@ -15,7 +15,6 @@ from office.kit.changes import Change
 
 
 def petition_of(connection: Connection, case: FeedbackCase) -> int | None:
-    """Return the id of the petition that a case became, if any."""
     query = select(moved_to_petitions.c.petition).filter_by(feedback=case.id)
     petition_id: int | None = connection.scalar(query)
     return petition_id
@@ -24,7 +23,6 @@ def petition_of(connection: Connection, case: FeedbackCase) -> int | None:
 def petition_form(
     connection: Connection, request: PageRequest, case: FeedbackCase
 ) -> online.OnlinePetitionForm:
-    """Return the form of a new petition, filled with the case's text."""
     reporter_texts = ReporterTexts(connection, request, case.id)
     typed = reporter_texts.reporters[0].said if reporter_texts.reporters else ""
     words = case.text or reporter_texts.masked(typed) or case.title

@@ -1,8 +1,4 @@
-"""What waits for the centre, on today's page and in the navigation.
-
-The centre is the staff who screen citizens' reports (cases). A need is a kind of work that waits
-for it, such as a request for more time.
-"""
+"""What waits for the centre, on today's page and in the navigation."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -27,7 +23,6 @@ DATED_NEEDS = ("urgent", "extension", "person", "relay")  # the case's deadline 
 
 
 def unscreened(request: PageRequest) -> int:
-    """Return the number of unscreened reports for the navigation; 0 for anybody but the centre."""
     if not request.user.may(SCREEN.allowed):
         return 0
     return queue_views.count_unscreened(request.db)
@@ -47,7 +42,6 @@ def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each need that some case has."""
     row = request.db.execute(_waiting_for(actor_of(request))).mappings().one()
     by = due_by(request.db, row["since"]) if row["since"] else None
     for need in LISTED_NEEDS:

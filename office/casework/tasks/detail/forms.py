@@ -1,9 +1,4 @@
-"""What is typed to decide about a task, or to correct it.
-
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. The page sets the plain attributes of a form, such as `present`, before it is
-validated.
-"""
+"""What is typed to decide about a task, or to correct it."""
 
 from datetime import date
 

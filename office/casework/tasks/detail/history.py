@@ -1,7 +1,4 @@
-"""Builds the history of a task, with its reports and its requests for more time.
-
-A revision is the change log's record of one row `before` and `after` a change.
-"""
+"""Builds the history of a task, with its reports and its requests for more time."""
 
 from collections.abc import Iterator, Mapping
 from itertools import groupby

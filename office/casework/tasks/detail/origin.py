@@ -1,8 +1,4 @@
-"""Finds the moment in the hall at which a task's source was promised or adopted.
-
-A task's source is here a promise made in questioning, or a resolution. An `Account` is the record
-of a session as it is read from the session's journal.
-"""
+"""Finds the moment in the hall at which a task's source was promised or adopted."""
 
 from starlette.responses import Response
 
@@ -62,7 +58,6 @@ def show_moment(request: PageRequest) -> Response:
 def _path_of_promise(
     request: PageRequest, context: SessionContext, account: Account, id: str
 ) -> str:
-    """Return the page that plays the moment of a promise."""
     promise = next((entry for entry in account.export.promises if entry.id == id), None)
     if promise is None:
         raise UserError("detail.no_moment")

@@ -1,8 +1,4 @@
-"""The timeline of a task, and which decision about it comes first.
-
-A request is a request for more time. A task's lead is the body (an agency or committee) that
-answers for it.
-"""
+"""The timeline of a task, and which decision about it comes first."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -59,7 +55,6 @@ def life_line(task: Task, asked: date | None, today: date) -> list[Stretch]:
 
 
 def _stops(task: Task, asked: date | None, today: date) -> Iterator[tuple[str, date]]:
-    """Yield the name and the day of each point on the timeline."""
     if task.done_on is not None and task.done_on != task.given_on:
         yield "done", task.done_on
     if task.first_due != task.due:

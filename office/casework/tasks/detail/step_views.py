@@ -1,8 +1,4 @@
-"""Shows a step's form, takes the step once, and takes it back.
-
-A step is one decision about a task, such as accepting a report or granting more time. `STEPS` has
-them by the name that is used in the page's address.
-"""
+"""Shows a step's form, takes the step once, and takes it back."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -112,5 +108,4 @@ def _get_step(request: PageRequest) -> Decision:
 
 
 def _result_of(task: int, step: str) -> str:
-    """Return the text that is stored as the result of an action, by which it is found again."""
     return f"task {task} {step}"

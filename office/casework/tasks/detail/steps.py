@@ -1,9 +1,4 @@
-"""Each decision about a task: who may take it, its form, and what it does.
-
-A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
-who assigned it. A request is a request for more time. A task's source is the text it was given
-from, such as an article of a resolution. `STEPS`, at the end, pairs each form with its action.
-"""
+"""Each decision about a task: who may take it, its form, and what it does."""
 
 import re
 from collections.abc import Callable
@@ -86,7 +81,6 @@ class Decision(NamedTuple):
 
 
 def get_requested_task(connection: Connection, request: PageRequest) -> Task:
-    """Return the task in the page's address, if the user may read it."""
     return get_readable(connection, actor_of(request), parse_id(request.path["id"]))
 
 
@@ -107,7 +101,6 @@ def load_target(connection: Connection, request: PageRequest, step: Decision) ->
 
 
 def _form_factory(kind: type[Form]) -> Callable[[Connection, PageRequest, DecisionTarget], Form]:
-    """Return the `form` of a decision whose form needs nothing from the task."""
     return lambda _, request, __: kind(request.user.language, request.form or None)
 
 
@@ -118,7 +111,6 @@ def _accept_form(connection: Connection, request: PageRequest, target: DecisionT
 
 
 def _day_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
-    """Return the form that grants a deadline other than the one that was asked for."""
     form = DayForm(request.user.language, request.form or None)
     form.present = target.task.due
     return form
@@ -145,7 +137,6 @@ def _lead_form(connection: Connection, request: PageRequest, target: DecisionTar
 
 
 def _giver_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
-    """Return the form that offers those who could take the giver's place."""
     form = GiverForm(request.user.language, request.form or None)
     present = departure_of(connection, request, target.task.owner)
     able = possible_givers(request.site, present.colleagues.values(), target.task)
@@ -154,14 +145,12 @@ def _giver_form(connection: Connection, request: PageRequest, target: DecisionTa
 
 
 def _withdrawal_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
-    """Return the form that asks for a reason, and whether a missed deadline counts."""
     missed = store.has_missed_deadline(target.task, request.today)
     kind = WithdrawalForm if missed else ReasonForm
     return kind(request.user.language, request.form or None)
 
 
 def _correction_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
-    """Return the form that corrects a task's words, amount, named person and helping bodies."""
     task, names = target.task, accounts.names(request.site.auth)
     stored = {**task.as_dict(), "helping": "\n".join(_helper_names(connection, task.id))}
     form = CorrectionForm(request.user.language, request.form or None, stored)
@@ -190,7 +179,6 @@ def _accept(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _return(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """Send a report back to its body, with the reason."""
     task_reports.judge(tx, target.report.id, accepted=False, verdict=data["remark"])
 
 
@@ -203,12 +191,10 @@ def _decide(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _grant(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """Grant the deadline that was asked for."""
     _decide(tx, target, data | {"due": target.extension.asked_due})
 
 
 def _refer(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """Pass a request for more time up to the Standing Committee."""
     task_extensions.refer(tx, target.extension.id)
 
 
@@ -218,7 +204,6 @@ def _withdraw(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _give_up(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """End an open task as not implemented."""
     check_open(target.task.status)
     operations.set_status(tx, target.task.id, Status.NOT_IMPLEMENTED, data["remark"])
 
@@ -298,12 +283,10 @@ def _changed_source(tx: Change, task: Task) -> SourceState:
 
 
 def _keep(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """Leave a task as it is, although its source has changed."""
     review_operations.keep(tx, target.task, _changed_source(tx, target.task))
 
 
 def _update(tx: Change, target: DecisionTarget, data: FormData) -> None:
-    """Make a task follow its changed source."""
     state = _changed_source(tx, target.task)
     if state.ended:
         raise UserError("review.nothing_to_follow")

@@ -43,7 +43,6 @@ from office.kit.rights.departures import has_left
 
 
 def one(request: PageRequest) -> Response:
-    """Show a task with its reports, its history, and the decisions that the user may take."""
     language, person, done = (
         request.user.language,
         request.session.person,

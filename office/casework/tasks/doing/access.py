@@ -1,9 +1,7 @@
 """Finds out who is visiting a task's page, and for which body they act.
 
 That is a signed-in person to whom the task is given, the holder of a link, or a clerk who types in
-a report that came on paper. A link is a secret web address that opens the work without signing in.
-A task's lead is the body (an agency or committee) that answers for it; helpers are bodies that
-co-operate.
+a report that came on paper.
 """
 
 from functools import partial
@@ -49,14 +47,12 @@ class TaskVisitor(Struct, frozen=True, kw_only=True):
 
     @property
     def layout(self) -> str:
-        """The template that the task's pages extend."""
         if self.link:
             return "assignments/outside.html"
         return "members/base.html" if self.by_pin else "office/base.html"
 
     @property
     def report(self) -> str:
-        """The address of the page on which a report is written."""
         return f"{self.home}/report" if self.on_paper else self.home
 
     def address(self, path: str, **query: object) -> str:
@@ -69,7 +65,6 @@ class TaskVisitor(Struct, frozen=True, kw_only=True):
         return f"{path}?{urlencode(whose | query)}".removesuffix("?")
 
     def show(self, template: str, **values: object) -> Response:
-        """Render one of the task's pages for this visitor."""
         values |= {
             "who": self,
             "role": self.role,

@@ -1,8 +1,4 @@
-"""Records an outgoing paper as delivered once a task lets its addressee read it.
-
-A task may name the paper that asks for the work. The people of its lead, the body that answers for
-the task, can then open that paper from their user accounts.
-"""
+"""Records an outgoing paper as delivered once a task lets its addressee read it."""
 
 from db.engine import chunked
 from office.casework.assignments.contacts import people_of_lead

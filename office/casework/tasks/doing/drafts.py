@@ -1,10 +1,4 @@
-"""What a body has written on a task, and the draft that it goes on with.
-
-The visitor is whoever has the task's page open for a body: a signed-in user, the holder of a mailed
-link, or a clerk typing in a report that came `on_paper`. Their role is `lost` once the task has
-gone to another body. A task's lead is the body (an agency or committee) that answers for it;
-helpers are bodies that co-operate.
-"""
+"""What a body has written on a task, and the draft that it goes on with."""
 
 from collections.abc import Mapping
 from datetime import date

@@ -1,8 +1,4 @@
-"""The lead asks for more time, or the office enters that it has asked on paper.
-
-A task's lead is the body (an agency or committee) that answers for it. The visitor (`who`) is the
-user, link holder or clerk who acts for it.
-"""
+"""The lead asks for more time, or the office enters that it has asked on paper."""
 
 from starlette.responses import Response
 
@@ -20,7 +16,6 @@ from office.kit.files.evidence import StoredFiles
 
 
 def page(request: PageRequest) -> Response:
-    """Show the form that asks for more time, or send the request."""
     who = get_reports(request, request.db).who
     waiting = task_extensions.undecided(request.db, who.role.task.id)
     form, error = ExtensionForm(request.user.language, request.form or None), None
@@ -41,7 +36,6 @@ def page(request: PageRequest) -> Response:
 
 
 def _check_may_ask(who: TaskVisitor) -> None:
-    """Refuse unless the visitor acts for the lead of an open task."""
     if not who.role.open:
         raise UserError("doing.moved" if who.role.lost else "tasks.ended")
     if not who.role.leads:
@@ -49,7 +43,6 @@ def _check_may_ask(who: TaskVisitor) -> None:
 
 
 def _send(who: TaskVisitor, form: ExtensionForm) -> Response:
-    """Store the request with its letters, and redirect to the task's report."""
     request = who.request
     letters, upload_error = LETTERS.keep_uploads(request, 0)
     if upload_error:

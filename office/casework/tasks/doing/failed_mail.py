@@ -15,7 +15,6 @@ from office.kit.rights.departures import looks_after
 
 
 def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
-    """Select the failed mails about tasks that the user follows, or whose link they sent."""
     query = failed_links(
         request,
         LINKS,

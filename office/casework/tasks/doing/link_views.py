@@ -1,8 +1,4 @@
-"""The office's page of a task's links: it mails, copies and revokes them.
-
-A link is a secret web address that opens the work without signing in. The lead is the body that
-answers for the task.
-"""
+"""The office's page of a task's links: it mails, copies and revokes them."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -53,7 +49,6 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Mail, copy or revoke a link, as the submitted form asks."""
     return LINK_PANEL.handle(request, page)
 
 
@@ -83,7 +78,6 @@ def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
 
 
 def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
-    """Return the ids of the open tasks in which a body co-operates."""
     query = (
         select(tasks.c.id).join_from(tasks, helpers).where(store.IS_OPEN, helpers.c.body == body)
     )
@@ -91,7 +85,6 @@ def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
 
 
 def _mail_helper(tx: Change, task: int, link: int) -> None:
-    """Queue the mail that brings a co-operating body its link."""
     facts = notifications.facts_of(store.get_task(tx.connection, task))
     OUTBOX.post(tx.connection, link, LINK_PANEL.notice, facts, tx.now)
 

@@ -1,7 +1,7 @@
 """Links on which a body without an account works on one task, as long as it has a part in it.
 
-A link is a secret web address that opens the work without signing in. A link belongs to a body, or
-to one person; a personal one works only while its address is that person's mailbox.
+A link belongs to a body, or to one person; a personal one works only while its address is that
+person's mailbox.
 """
 
 from msgspec import structs

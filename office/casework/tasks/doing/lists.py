@@ -1,8 +1,4 @@
-"""The tasks that are given to somebody: their part of the list, their to-dos, and search.
-
-A task's lead is the body (an agency or committee) that answers for it; helpers are bodies that
-co-operate.
-"""
+"""The tasks that are given to somebody: their part of the list, their to-dos, and search."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
@@ -43,8 +39,6 @@ FINISHED_SHOWN = 25
 
 
 class _ListedReport(Record, frozen=True):
-    """What the list shows of a report."""
-
     task: int
     body: str
     unit: int | None
@@ -171,7 +165,6 @@ def todos(request: PageRequest) -> Iterator[Todo]:
 
 
 def own_tasks(request: PageRequest, view: str) -> Sequence[Task]:
-    """Return the user's tasks in one of the views of `views_of`."""
     actor = own_actor(request)
     query = TASKS.where(assigned_to(actor), views_of(actor)[view])
     if view == "finished":

@@ -1,8 +1,4 @@
-"""Mails what a body is told about a task to the holders of its links.
-
-A link is a secret web address that opens the task without signing in. A task's lead is the body (an
-agency or committee) that answers for it; helpers are bodies that co-operate.
-"""
+"""Mails what a body is told about a task to the holders of its links."""
 
 from collections.abc import Mapping
 from typing import Any

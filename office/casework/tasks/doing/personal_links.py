@@ -1,7 +1,6 @@
 """Mails a link in place of a task's notice to somebody who cannot sign in to the task.
 
-The link is a secret web address that opens the task without signing in. "My work" is the set of
-pages that delegates open with a card and PIN.
+The link is a secret web address that opens the task without signing in.
 """
 
 from sqlalchemy import Connection

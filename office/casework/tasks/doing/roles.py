@@ -1,8 +1,7 @@
 """In whose name somebody works on a task: its lead, a helper, or one that was either.
 
-A task's lead is the body (an agency or committee) that answers for it; helpers are bodies that
-co-operate. The caller passes two tests that recognise its visitor: `leads` is asked about a task,
-and `helps` about a helping body.
+The caller passes two tests that recognise its visitor: `leads` is asked about a task, and `helps`
+about a helping body.
 """
 
 from collections.abc import Callable

@@ -1,7 +1,4 @@
-"""Links to a task for a body without an account, and their mails. None is in the change log.
-
-A link is a secret web address that opens the work without signing in.
-"""
+"""Links to a task for a body without an account, and their mails. None is in the change log."""
 
 from sqlalchemy import BigInteger, Column, Integer, Table, Text
 
@@ -28,8 +25,6 @@ links = Table(
 
 
 class TaskLink(Record, frozen=True):
-    """A link on which a body, or one person, works on a task without signing in."""
-
     stored_in = links
 
     id: int

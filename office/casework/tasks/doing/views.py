@@ -1,9 +1,4 @@
-"""The page of one task with its report, the same for everybody who may report on it.
-
-The visitor (`who`) is a signed-in user, the holder of a mailed link, or a clerk typing in a paper.
-`written` holds the reports and the draft of the body for which they act. A request is a request for
-more time.
-"""
+"""The page of one task with its report, the same for everybody who may report on it."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -85,7 +80,6 @@ def page(
 
 
 def save(request: PageRequest) -> Response:
-    """Keep the files and the draft, and send it if that was asked."""
     before = get_reports(request, request.db)
     try:
         uploads, upload_error = EVIDENCE.keep_uploads(

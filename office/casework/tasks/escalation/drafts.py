@@ -1,10 +1,4 @@
-"""Builds the draft of a step's paper for `office.papers.paperwork`.
-
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. A paper's subject is the key under which it is stored:
-`escalation:<task>:<rung>:<count>`. A `standing` step is one whose paper was not returned or
-annulled.
-"""
+"""Builds the draft of a step's paper for `office.papers.paperwork`."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -91,7 +85,6 @@ def _notes(language: str, escalation: Escalation, rung: Rung) -> Iterator[str]:
 def _links(
     request: PageRequest, escalation: Escalation, rung: Rung, standing: StepWithPaper | None
 ) -> Iterator[tuple[str, str]]:
-    """Yield the label's key and the address of each link beside the paper."""
     if standing is None:
         yield "escalation.form_enter", f"{escalation.path}/steps/{rung}/entered"
         yield "escalation.wording", f"{LIST}/wording"

@@ -1,9 +1,4 @@
-"""An explanation of delay is asked for, given and judged. It never moves the task's deadline.
-
-An `Escalation` holds what was done about one late task: `asked` is the request for an explanation
-that is still unanswered, and `given` the answer that awaits its verdict. A task's lead is the body
-(an agency or committee) that answers for it.
-"""
+"""An explanation of delay is asked for, given and judged. It never moves the task's deadline."""
 
 from datetime import date
 

@@ -41,8 +41,6 @@ class ExplainForm(Form):
 
 
 class PaperForm(ExplainForm, PastForm):
-    """An explanation that came on paper."""
-
     day = DateField("escalation.field_day", required=True)
 
 

@@ -1,8 +1,4 @@
-"""The pages on which a late task's lead explains the delay and reads the letters sent to it.
-
-A task's lead is the body (an agency or committee) that answers for it. It is signed in, or comes on
-a mailed link. A step is one measure against the delay, such as an urging letter.
-"""
+"""The pages on which a late task's lead explains the delay and reads the letters sent to it."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -32,7 +28,6 @@ def _get_lead(request: PageRequest, connection: Connection) -> tuple[TaskVisitor
 
 
 def page(request: PageRequest) -> Response:
-    """Show the lead its explanations, or save the one that it has sent."""
     who, escalation = _get_lead(request, request.db)
     form, error = ExplainForm(request.user.language, request.form or None), None
     try:
@@ -54,7 +49,6 @@ def _give(request: PageRequest, who: TaskVisitor, text: str, notation: str) -> N
 
 
 def paper(request: PageRequest) -> Response:
-    """Send the lead a step's issued paper, or its correction."""
     escalation = _get_lead(request, request.db)[1]
     step = get_step(request, escalation)
     edition = or_404(get_edition(request.db, step.paper or 0)).current

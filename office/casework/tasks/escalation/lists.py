@@ -1,8 +1,4 @@
-"""The tasks that wait for a step or an explanation, as a list and on "Việc hôm nay".
-
-A step is one measure against a late task, such as an urging letter; an explanation is the
-responsible body's account of its delay. "Việc hôm nay" is the user's page of to-dos.
-"""
+"""The tasks that wait for a step or an explanation, as a list and on "Việc hôm nay"."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -74,7 +70,6 @@ def views(today: date) -> dict[str, ColumnElement[bool]]:
 def _count_each(
     whose: ColumnElement[bool], *conditions: ColumnElement[bool]
 ) -> Select[*tuple[Any, ...]]:
-    """Select one row that counts the tasks of `whose` for each condition."""
     each = (
         select(func.count())
         .select_from(tasks)
@@ -88,7 +83,6 @@ def _count_each(
 def _counts(
     connection: Connection, conditions: dict[str, ColumnElement[bool]], whose: ColumnElement[bool]
 ) -> dict[str, int]:
-    """Return how many tasks of `whose` meet each named condition."""
     return dict(
         zip(
             conditions,
@@ -145,7 +139,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 @cached_sql
 def _own_owed(condition: ColumnElement[bool]) -> Select[int, str, str, date]:
-    """Select the tasks that meet a condition and whose lead owes an explanation."""
     query = select(tasks.c.id, tasks.c.code, tasks.c.title, explanations.c.due)
     owed = explanations.c.state == ExplanationStatus.ASKED, explanations.c.body == tasks.c.body
     query = query.join_from(explanations, tasks).where(

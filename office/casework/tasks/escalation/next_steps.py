@@ -1,7 +1,4 @@
-"""Where a hearing, a questioning and a renewed supervision are arranged.
-
-These are three of the steps (`Rung`) that the council can take against a late task.
-"""
+"""Where a hearing, a questioning and a renewed supervision are arranged."""
 
 from urllib.parse import urlencode
 

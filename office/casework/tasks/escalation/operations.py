@@ -1,8 +1,7 @@
 """Records the steps that are taken against a late task.
 
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. It is taken when its paper is issued here, or when it is entered from a paper
-that was written elsewhere. A task's lead is the body (an agency or committee) that answers for it.
+It is taken when its paper is issued here, or when it is entered from a paper that was written
+elsewhere.
 """
 
 from datetime import date
@@ -27,7 +26,6 @@ from office.papers.outgoing.tables import OutgoingPaper
 
 
 def load_escalation_in(tx: Change, task: int) -> Escalation:
-    """Load a task's escalation as it stands within a change."""
     return load_escalation(
         tx.connection, store.get_task(tx.connection, task), localtime(tx.now).date()
     )

@@ -1,9 +1,4 @@
-"""Leads from a step to its paper, and edits the templates of the papers.
-
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. Papers are written on the office's common pages, where a subject (a key such as
-`escalation:7:urge:1`) identifies each.
-"""
+"""Leads from a step to its paper, and edits the templates of the papers."""
 
 from starlette.responses import Response
 
@@ -24,23 +19,19 @@ def _get_escalation(request: PageRequest) -> Escalation:
 
 
 def begin(request: PageRequest) -> Response:
-    """Redirect to the paper that is being written or signed for a step."""
     return request.redirect(paper_path(_get_escalation(request).next_subject(get_rung(request))))
 
 
 def get_step(request: PageRequest, escalation: Escalation) -> StepWithPaper:
-    """Return the step with a paper that the address names, or raise NotFound."""
     id = parse_id(request.path["step"])
     return or_404(next((step for step in escalation.papers if step.id == id), None))
 
 
 def paper(request: PageRequest) -> Response:
-    """Redirect to a step's paper."""
     return request.redirect(paper_path(get_step(request, _get_escalation(request)).subject))
 
 
 def wording(request: PageRequest) -> Response:
-    """Show or save the templates of the steps' papers."""
     stored = WORDING.read(request.db)
     form = WordingForm(request.user.language, request.form or None, stored)
     if request.form and form.accepted():

@@ -1,10 +1,4 @@
-"""Loads what has been done about a late task, and works out what comes next.
-
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. An explanation is the lead's account of its delay. A task's lead is the body (an
-agency or committee) that answers for it. A paper's subject is the key under which its text is
-stored.
-"""
+"""Loads what has been done about a late task, and works out what comes next."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -222,5 +216,4 @@ def load_for_lead(connection: Connection, task: Task, today: date) -> Escalation
 
 
 def next_step(connection: Connection, task: Task, today: date) -> tuple[str, str] | None:
-    """Return the label's key and the page of the next step, or None if none is due."""
     return load_escalation(connection, task, today).next

@@ -1,8 +1,4 @@
-"""The steps that were taken, the explanations that were asked for, and the letters' wording.
-
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. An explanation is a body's account of its delay.
-"""
+"""The steps that were taken, the explanations that were asked for, and the letters' wording."""
 
 from datetime import date
 
@@ -33,8 +29,6 @@ steps = Table(
 
 
 class EscalationStep(Record, frozen=True):
-    """A step that was taken about a late task."""
-
     stored_in = steps
 
     id: int
@@ -73,8 +67,6 @@ explanations = Table(
 
 
 class DelayExplanation(Record, frozen=True):
-    """A request to explain a delay, with the answer and the verdict on it."""
-
     stored_in = explanations
 
     id: int

@@ -1,9 +1,4 @@
-"""The paper of each step: its template, what fills it, and whom it goes to.
-
-A step is one measure against a late task, such as a letter that urges it; its rung is which of the
-seven kinds it is. `words` are the office's stored templates and settings for these papers, by name.
-A slot is a placeholder in a template.
-"""
+"""The paper of each step: its template, what fills it, and whom it goes to."""
 
 from collections.abc import Mapping
 
@@ -81,7 +76,6 @@ def proposed_text(
 
 
 def _values(connection: Connection, escalation: Escalation) -> dict[str, str]:
-    """Return the values for a template's slots that come from the task and its steps."""
     task = escalation.task
     rule = load_deadlines(connection).due(ANSWER_LIMIT, escalation.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")

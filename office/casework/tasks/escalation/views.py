@@ -1,9 +1,4 @@
-"""The council's page of a task's escalation, and the forms that add to it.
-
-The escalation is all that was done about a late task: steps, and explanations of the delay by its
-lead, the body that answers for it. A step is one measure against a late task, such as a letter that
-urges it; its rung is which of the seven kinds it is.
-"""
+"""The council's page of a task's escalation, and the forms that add to it."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -40,7 +35,6 @@ type Save = Callable[[Change, Escalation, Mapping[str, Any]], int]
 
 
 def get_escalation(connection: Connection, request: PageRequest) -> Escalation:
-    """Load the escalation of the task in the address, if the user may read that task."""
     task = get_readable(connection, actor_of(request), parse_id(request.path["id"]))
     return load_escalation(connection, task, request.today)
 
@@ -52,7 +46,6 @@ def get_rung(request: PageRequest) -> Rung:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show a task's steps and explanations."""
     actor, form = actor_of(request), VerdictForm(request.user.language, request.form or None)
     escalation = get_escalation(request.db, request)
     may_judge = decides(request.db, actor, escalation.task, request.today)
@@ -70,7 +63,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Handle a button of the escalation page: undo, or one of the actions of `_act`."""
     try:
         if "undo" in request.form:
             undo_action(request, steps, explanations, then=escalation_explanations.follow_undo)
@@ -113,7 +105,6 @@ def _redirect_back(request: PageRequest) -> Response:
 
 
 def enter_step(request: PageRequest) -> Response:
-    """Show or save the form for a step whose paper was written elsewhere."""
     rung = get_rung(request)
 
     def save(tx: Change, escalation: Escalation, typed: Mapping[str, Any]) -> int:
@@ -124,7 +115,6 @@ def enter_step(request: PageRequest) -> Response:
 
 
 def ask_why(request: PageRequest) -> Response:
-    """Show or save the form that asks the lead to explain its delay."""
     language, today = request.user.language, request.today
     deadlines = load_deadlines(request.db)
     about = [
@@ -143,8 +133,6 @@ def ask_why(request: PageRequest) -> Response:
 
 
 def enter_explanation(request: PageRequest) -> Response:
-    """Show or save the form for an explanation that came on paper."""
-
     def save(tx: Change, escalation: Escalation, typed: Mapping[str, Any]) -> int:
         # If it counted as a paper, the lead's own people could accept what they have written.
         day = None if may(actor_of(request), LEAD, escalation.task) else typed["day"]

@@ -1,6 +1,4 @@
 """Finds in a Vietnamese sentence the body that is told to do something, and those that co-operate.
-
-The first is the lead. The names of bodies are masked with `BODY` before the patterns run.
 """
 
 import re

@@ -1,9 +1,4 @@
-"""A leader's instruction is typed, and can be corrected until it has tasks.
-
-A subject is the key of the source that a task comes from, such as `petition:12`. Here it is
-`instruction:<id>`. A line is a task that is proposed from the text and not yet given, and "Việc hôm
-nay" is the user's page of to-dos.
-"""
+"""A leader's instruction is typed, and can be corrected until it has tasks."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -26,7 +21,6 @@ from office.kit.rendering import render
 
 
 def page(request: PageRequest) -> Response:
-    """Show or save the form of a new instruction, or of the one in the query."""
     id = parse_id(request.query.get("instruction", ""))
     if request.form and (subject := run_idempotent(request, lambda tx: _save(tx, request, id))):
         return request.redirect(address_of(subject))

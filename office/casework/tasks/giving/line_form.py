@@ -1,8 +1,4 @@
-"""The form that edits one proposed task before it is given.
-
-A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
-it; a line is one such task. The lead is the body that will answer for the task.
-"""
+"""The form that edits one proposed task before it is given."""
 
 from msgspec import structs
 from sqlalchemy import Connection
@@ -37,7 +33,6 @@ def line_of(sheet: Sheet, key: str) -> SheetRow | None:
 
 
 def form_of(connection: Connection, request: PageRequest, sheet: Sheet, line: SheetRow) -> LineForm:
-    """Return the form that edits a line."""
     sent = request.form if request.form.get("act") == "save" else None
     form = LineForm(request.user.language, sent, structs.asdict(line.draft) | {"piece": line.piece})
     form.directory, form.today = sheet.proposer.bodies.directory, request.today
@@ -70,7 +65,6 @@ def save(tx: Change, request: PageRequest, sheet: Sheet, line: SheetRow) -> str 
 
 
 def choose_lead(tx: Change, sheet: Sheet, line: SheetRow, lead: str) -> str:
-    """Make one of the suggested bodies the lead of a line, and return the line's key."""
     if lead not in sheet.proposer.bodies.likely(line.quote, line.passage.place):
         raise UserError("giving.changed_meanwhile")
     draft = structs.replace(line.draft, lead=lead, person="")

@@ -1,7 +1,4 @@
 """Saves proposed tasks, gives those that are ready, and undoes that. The caller checks the rights.
-
-A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
-it; a line is one such task.
 """
 
 from collections.abc import Iterable
@@ -27,7 +24,6 @@ from office.papers.incoming.tables import IncomingPaper
 
 
 def save_line(tx: Change, line: SheetRow, state: State, task: int | None = None) -> None:
-    """Store a line in this state, with the task that was given from it, if any."""
     values = structs.asdict(line.draft) | {"piece": line.piece, "quote": line.quote}
     values |= {"subject": line.passage.origin.subject, "owner": tx.by.actor}
     if line.row:
@@ -63,14 +59,12 @@ def undo(tx: Change, change: int) -> None:
 
 
 def forget_notices(tx: Change, gone: Iterable[int]) -> None:
-    """Delete all notices about these tasks."""
     for task in gone:
         for register in (PATH, WORK):
             delete_notices(tx.connection, f"{register}/{task}")
 
 
 def bodies_in(raw_value: str) -> list[str]:
-    """Split a list of bodies at its semicolons."""
     return [name for value in raw_value.split(";") if (name := value.strip())]
 
 

@@ -1,8 +1,4 @@
-"""Lists the tasks given from a source, for the source's own page and for the page of to-dos.
-
-A subject is the key of the source that a task comes from, such as `petition:12`. A line is a
-proposed task; it is held back if it was saved but not yet given.
-"""
+"""Lists the tasks given from a source, for the source's own page and for the page of to-dos."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -56,7 +52,6 @@ class AssignedTasks(NamedTuple):
 
 
 def address_of(subject: str) -> str:
-    """Return the address of the page that gives tasks from a subject."""
     return f"{NEW}?subject={quote(subject, safe=':')}"
 
 
@@ -116,7 +111,6 @@ def _drafts_by_subject(person: str) -> Select[str, int, str]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each subject in which the user has lines that are not yet given."""
     held = request.db.execute(_drafts_by_subject(request.session.person)).all()
     finders = implementations_of(SUBJECT_WORKSPACE) if serves_delegation(request) else ()
     here = current_workspace()

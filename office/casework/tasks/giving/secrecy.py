@@ -1,7 +1,4 @@
-"""Withdraws the tasks of a source that turns out to be a state secret, and erases their words.
-
-A subject is the key of the source that a task comes from, such as `petition:12`.
-"""
+"""Withdraws the tasks of a source that turns out to be a state secret, and erases their words."""
 
 from collections.abc import Collection
 
@@ -80,7 +77,6 @@ def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def subjects_with_prefix(connection: Connection, start: str) -> set[str]:
-    """Return the subjects of tasks and drafts that begin with `start`."""
     columns = (tasks.c.subject, drafts.c.subject)
     queries = (
         select(column).where(column.startswith(start, autoescape=True)) for column in columns

@@ -1,9 +1,6 @@
 """The sheet on which tasks are given: a source's text, each piece beside its proposed task.
 
-A passage is the text of one source, such as an article of a resolution, and its subject is that
-source's key. A piece is a sentence or clause of it, and a line is one task on the sheet. Lines that
-people have saved or given take the place of the proposals. The lead is the body that will answer
-for a task.
+Lines that people have saved or given take the place of the proposals.
 """
 
 from collections import Counter, defaultdict
@@ -57,8 +54,6 @@ class Sheet:
 
     `numbered` are all that are not left out, and `beside` has them by piece. The `open` ones are
     not yet given: `ready` go with the next press, and `held` lack a lead or a deadline.
-
-    "The next press" is that of the button which gives the tasks.
     """
 
     def __init__(self, connection: Connection, passages: list[Passage], today: date) -> None:

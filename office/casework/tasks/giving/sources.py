@@ -1,9 +1,7 @@
 """Loads the text of a source from which tasks can be given, as `Passage`s.
 
-A subject is the key of the source that a task comes from, such as `petition:12`. Each prefix has a
-reader, in `SOURCES` or in another package's `Slice.task_sources`. It gets the subject without its
-prefix, and returns nothing for what does not exist or may not become a task. The actor is None
-where no user is asking. A `single` passage is not cut into several tasks.
+Each prefix has a reader, in `SOURCES` or in another package's `Slice.task_sources`. It gets the
+subject without its prefix, and returns nothing for what does not exist or may not become a task.
 """
 
 from typing import Any
@@ -39,7 +37,6 @@ UNFINISHED = (arrivals.State.NEW, arrivals.State.ASSIGNED)
 
 
 def task_sources() -> dict[str, TaskSource]:
-    """Return the function that reads each kind of subject."""
     sources = dict(SOURCES)
     for added in implementations_of(TASK_SOURCES):
         sources.update(added)
@@ -143,7 +140,6 @@ def _document(connection: Connection, key: str, actor: Actor | None) -> list[Pas
 
 
 def _instruction(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    """Return the text of a leader's typed instruction."""
     instruction = fetch_first(
         connection, Instruction, select(instructions).filter_by(id=parse_id(key))
     )

@@ -1,7 +1,4 @@
-"""Cuts a text into the pieces that may each become a task. No word is lost or changed.
-
-A piece is a run of sentences or clauses that asks for one thing.
-"""
+"""Cuts a text into the pieces that may each become a task. No word is lost or changed."""
 
 import re
 from typing import NamedTuple

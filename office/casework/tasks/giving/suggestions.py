@@ -1,9 +1,4 @@
-"""Proposes tasks from a passage. It stores nothing and gives nothing.
-
-A passage is the text of one source, such as an article of a resolution; a `single` one, such as a
-petition, makes just one task. A piece is a sentence or clause of it. The lead is the body that will
-answer for a task.
-"""
+"""Proposes tasks from a passage. It stores nothing and gives nothing."""
 
 from collections.abc import Iterator
 from datetime import date

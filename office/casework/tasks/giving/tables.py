@@ -1,9 +1,4 @@
-"""Tasks that are not given yet, and the instructions of leaders as they were typed.
-
-A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
-it; a line is one such task. A subject is the key of the source that a task comes from, such as
-`petition:12`.
-"""
+"""Tasks that are not given yet, and the instructions of leaders as they were typed."""
 
 from datetime import date
 
@@ -72,8 +67,6 @@ instructions = Table(
 
 
 class Instruction(Record, frozen=True):
-    """A leader's instruction, from which tasks are given."""
-
     stored_in = instructions
 
     id: int

@@ -1,9 +1,4 @@
-"""The one screen on which the words of any source become tasks.
-
-That screen is the sheet. It shows a source's text beside the tasks proposed from it, each called a
-line. A subject is the key of the source that a task comes from, such as `petition:12`. The lead is
-the body that will answer for a task.
-"""
+"""The one screen on which the words of any source become tasks."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -44,7 +39,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Handle a form of the sheet."""
     if not (subject := request.query.get("subject", "")):
         return instructions.page(request)
     try:
@@ -61,8 +55,6 @@ def act(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
-    """Take back the user's last action on a sheet."""
-
     def work(tx: Change) -> bool:
         for change in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
@@ -115,7 +107,6 @@ def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
 
 
 def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
-    """Return the ids of the user's saved lines for this subject that are not yet given."""
     subject = request.query["subject"]
     query = select(drafts.c.id).where(
         open_drafts_of(request.session.person), drafts.c.subject == subject

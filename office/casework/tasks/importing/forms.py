@@ -88,7 +88,6 @@ def names_in(cell: str) -> list[str]:
 
 
 def schema() -> Schema:
-    """Return the columns that a file of tasks may have, and how their headings are recognised."""
     columns = build_columns(RowForm)
     table = Table(
         names=tuple(text(language, "tasks.title") for language in LANGUAGES),

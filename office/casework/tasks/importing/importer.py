@@ -46,7 +46,6 @@ class TaskImporter(Importer):
                 add_old_task(tx, bodies, old)
 
     def is_imported(self, row: Mapping[str, Any]) -> bool:
-        """Return whether a stored task came from an import."""
         return bool(row["source"] == Source.IMPORTED)
 
 

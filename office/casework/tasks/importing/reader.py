@@ -1,7 +1,7 @@
 """Makes tasks of a file's rows. All of this runs in a child process.
 
 An imported task's subject is a fingerprint of its words, body and deadline, by which a second
-import recognises it. The lead is the body that answers for a task.
+import recognises it.
 """
 
 import re
@@ -49,7 +49,6 @@ class TaskReader(FormReader, frozen=True, dict=True):
         super().arrange(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
-        """Return the record of each usable row, by the row's id."""
         for row in rows:
             _take_body_from_heading(row)
             _split_bodies(row)

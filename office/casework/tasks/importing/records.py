@@ -17,8 +17,6 @@ from office.kit.rights.bodies import Body
 
 
 class OldTask(Struct, frozen=True, kw_only=True):
-    """A task as an earlier register lists it."""
-
     subject: str  # identifies the row, also after the task has been edited
     title: str
     source_title: str

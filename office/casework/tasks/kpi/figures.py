@@ -1,9 +1,4 @@
-"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`. Measures
-of work count tasks or petitions by body; the others count sessions or papers. A line is one row of
-a measure's table.
-"""
+"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows."""
 
 from collections.abc import Callable, Iterable
 from datetime import date
@@ -68,7 +63,6 @@ class WorkMeasure(NamedTuple):
 
 
 def _tasks(today: date) -> WorkMeasure:
-    """Return the measure of tasks that were done by their first deadline."""
     timely = links.timeliness(today)
     filters: dict[str, Filters] = {"whole": {"timely": ("yes", "no")}, "part": {"timely": "yes"}}
     filters |= {"missed": {"timely": "no"}, "extended": {"timely": "no", "extended": "yes"}}
@@ -99,7 +93,6 @@ def _recommendations(today: date) -> WorkMeasure:
 
 
 def _petitions(today: date) -> WorkMeasure:
-    """Return the measure of petitions that were answered in time."""
     timely = petition_links.timeliness(today)
     whole = petition_records.COUNTED & (timely["yes"] | timely["missed"])
     kinds = {"whole": ("yes", "missed"), "part": "yes", "missed": "missed"}
@@ -129,7 +122,6 @@ class Figures:
         )
 
     def total(self, measure: str) -> IndicatorRow:
-        """Return a measure's figure for the whole period."""
         if measure not in WORK:
             return _sum(self.lines(measure))
         ((part, whole, extended),) = self._count(measure, self.period)
@@ -160,7 +152,6 @@ class Figures:
         )
 
     def quarters(self, measure: str) -> dict[Period, IndicatorRow]:
-        """Return a measure's figure for each quarter of the period's year."""
         each = [Period(self.period.year, quarter) for quarter in QUARTERS]
         if measure not in WORK:
             return {period: _sum(self._listed(measure, period)) for period in each}

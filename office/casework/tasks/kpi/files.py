@@ -1,8 +1,4 @@
-"""Exports the KPI sheet as a workbook or as a PDF, both with the same tables.
-
-The KPI sheet shows each measure beside its target. A measure is one performance indicator, counted
-as a `part` that met it out of a `whole`. `Sheets` maps a table's title to its headings and rows.
-"""
+"""Exports the KPI sheet as a workbook or as a PDF, both with the same tables."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -33,7 +29,6 @@ SUMMARY_WIDTHS = (50, 18, 18, 22, 22, 28)
 
 
 def as_file(request: PageRequest) -> Response:
-    """Send the sheet as a PDF or a workbook."""
     kind, language = request.query.get("kind", "pdf"), request.user.language
     if kind not in ("pdf", "xlsx"):
         raise NotFound
@@ -79,7 +74,6 @@ def _cells(line: IndicatorRow) -> list[Any]:
 
 
 def _missed(request: PageRequest, figures: Figures) -> Sheets:
-    """Return the table of tasks that missed their deadline, if there are any."""
     t, rows = partial(text, figures.language), figures.missed_tasks(visible(request))
     heads = [t(f"kpi.{value}") for value in ("code", "task", "body", "first_due", "due", "done_on")]
     return {t("kpi.tab_missed"): (heads, rows)} if rows else {}
@@ -88,7 +82,6 @@ def _missed(request: PageRequest, figures: Figures) -> Sheets:
 def _summary(
     language: str, totals: dict[str, IndicatorRow], targets: dict[str, Target]
 ) -> Iterator[list[Any]]:
-    """Yield the summary's row for each measure."""
     t = partial(text, language)
     for measure, line in totals.items():
         percent, basis = targets[measure]

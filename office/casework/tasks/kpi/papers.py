@@ -1,8 +1,4 @@
-"""Counts the measures that concern documents, resolutions and explanation sessions.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`. A line is
-one row of its table, such as one resolution.
-"""
+"""Counts the measures that concern documents, resolutions and explanation sessions."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -44,8 +40,6 @@ class DatedSession(Record, frozen=True):
 
 
 class PaperLine(NamedTuple):
-    """One line of a measure of papers: `part` of `whole` met it."""
-
     day: date  # which puts it into a period
     label: str
     part: int

@@ -1,7 +1,4 @@
-"""What is measured, for which period, and whether a figure reaches its target.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
-"""
+"""What is measured, for which period, and whether a figure reaches its target."""
 
 import re
 from datetime import date, timedelta
@@ -27,8 +24,6 @@ QUARTERS = (1, 2, 3, 4)
 
 
 class Period(NamedTuple):
-    """A year, or one of its quarters."""
-
     year: int
     quarter: int = 0  # 0 for the whole year
 

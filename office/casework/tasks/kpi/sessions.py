@@ -1,9 +1,4 @@
-"""Counts the KPI measures of each session in a job, so that no page has to replay a journal.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`. A `Share`
-is that pair. A journal is a session's log of events, and an `Account` is the record read from it,
-here without state secrets.
-"""
+"""Counts the KPI measures of each session in a job, so that no page has to replay a journal."""
 
 import re
 from collections import Counter
@@ -104,7 +99,6 @@ def _read(office: Engine, settings: Settings, session: int) -> dict[str, Any] | 
 
 
 def counts_of(account: Account) -> dict[str, Share]:
-    """Return the part and the whole of each measure for one session."""
     export = account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
     delegates = account.delegates

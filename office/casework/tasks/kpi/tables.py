@@ -1,7 +1,4 @@
-"""The targets that a council sets itself, and what a job has counted in each session's journal.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
-"""
+"""The targets that a council sets itself, and what a job has counted in each session's journal."""
 
 from datetime import date
 
@@ -62,8 +59,6 @@ sessions = Table(
 
 
 class CountedSession(Record, frozen=True):
-    """What a job has counted in one session's journal."""
-
     stored_in = sessions
 
     id: int

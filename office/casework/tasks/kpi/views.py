@@ -1,7 +1,4 @@
-"""The pages of the KPI sheet: all measures, one measure by body or session, and its target.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
-"""
+"""The pages of the KPI sheet: all measures, one measure by body or session, and its target."""
 
 from datetime import date
 from functools import partial
@@ -65,7 +62,6 @@ def note_of(request: PageRequest) -> str:
 
 
 def sheet(request: PageRequest) -> Response:
-    """Show every measure beside its target."""
     figures = figures_of(request)
     totals, unfit = {measure: figures.total(measure) for measure in MEASURES}, figures.unfit()
     goals = targets_of(request.db, figures.period.year, request.user.language)
@@ -73,7 +69,6 @@ def sheet(request: PageRequest) -> Response:
 
 
 def one(request: PageRequest) -> Response:
-    """Show one measure, by quarter and line by line."""
     measure = _measure(request)
     figures = figures_of(request)
     lines = figures.lines(measure)

@@ -20,8 +20,6 @@ A, T = absences.c, tasks.c
 
 
 class Absence(Record, frozen=True):
-    """The days on which a person is away, and who stands in for them."""
-
     id: int
     person: str
     name: str

@@ -1,7 +1,4 @@
-"""The page on which people enter their own absences, and the to-dos that warn of them.
-
-A clash is a task's deadline that falls into an absence.
-"""
+"""The page on which people enter their own absences, and the to-dos that warn of them."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -97,8 +94,6 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Enter or remove one of the user's absences, or undo that."""
-
     def work(tx: Change) -> bool | None:
         if "undo" in request.form:
             _undo(tx, request.form["undo"])

@@ -1,7 +1,6 @@
 """Reminds the leads of some tasks by hand, and says who was reached.
 
-A task's lead is the body (an agency or committee) that answers for it. It is reached if it has a
-user account or an e-mail address to notify.
+It is reached if it has a user account or an e-mail address to notify.
 """
 
 from collections import defaultdict

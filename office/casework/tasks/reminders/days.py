@@ -1,7 +1,4 @@
-"""The page on which the office sets the council's days of reminders, and a head their unit's.
-
-These say how many days before and after a task's deadline its body is reminded.
-"""
+"""The page on which the office sets the council's days of reminders, and a head their unit's."""
 
 from sqlalchemy import Connection, func, select
 from starlette.responses import Response
@@ -40,7 +37,6 @@ class DaysForm(Form):
 
 
 def page(request: PageRequest) -> Response:
-    """Show the days of reminders of the council or of one unit."""
     actor = actor_of(request)
     lasting = func.coalesce(unit.c.last_day, request.today) >= request.today
     offered = select(unit.c.id, unit.c.name).where(permitted(actor, SET_DAYS, unit), lasting)

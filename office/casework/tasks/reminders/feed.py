@@ -33,19 +33,16 @@ class _Deadline(TaskSummary, frozen=True):
 
 
 def page(request: PageRequest) -> Response:
-    """Show the secret address of the user's calendar."""
     shown = FEEDS.context(request)
     return render(request, "reminders/feed.html", 200, revoked="revoked" in request.query, **shown)
 
 
 def save(request: PageRequest) -> Response:
-    """Create or revoke that address."""
     FEEDS.save(request)
     return request.redirect(f"{PATH}?revoked" if "revoke" in request.form else PATH)
 
 
 def my_calendar(request: PageRequest) -> Response:
-    """Send the signed-in user's calendar as a file."""
     return _calendar(request, actor_of(request), request.user.language)
 
 

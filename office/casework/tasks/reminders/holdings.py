@@ -1,8 +1,4 @@
-"""Hands over the periods in which a leaver was to stand in for a colleague.
-
-When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
-`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it.
-"""
+"""Hands over the periods in which a leaver was to stand in for a colleague."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -43,7 +39,6 @@ def _deputyships(connection: Connection, departure: Departure) -> dict[str, list
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield each coming period in which the leaver stands in for a colleague."""
     own_units = {held.unit for held in departure.after.posts}
     for id, group in _deputyships(connection, departure).items():
         first = group[0]

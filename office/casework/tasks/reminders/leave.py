@@ -15,7 +15,6 @@ from office.kit.rights.tables import Unit, absences, deputy, post
 
 
 def overlapping(connection: Connection, person: str, first: date, last: date) -> Absence | None:
-    """Return one of a person's absences that overlaps these days, if there is any."""
     during = absences.c.first_day <= last, absences.c.last_day >= first
     return fetch_first(
         connection, Absence, select(absences).filter_by(person=person).where(*during)
@@ -51,7 +50,6 @@ def remove(tx: Change, absence: Absence) -> None:
 
 
 def retire_appointment_notice(tx: Change, person: str, first: date, last: date) -> None:
-    """Retire the notice that made somebody a deputy for these days."""
     days = notice.c.facts["days"].as_string() == appointments.format_days(first, last)
     appointed = notice.c.person == person, notice.c.key == f"units.{deputy.name}_given"
     retire_notices(tx.connection, tx.now, *appointed, days)

@@ -11,10 +11,8 @@ SET_DAYS = Policy(all=OFFICE, unit=HEADS, unit_column="id")
 
 
 def reads_all(actor: Actor) -> bool:
-    """Return whether somebody may read all of the council's tasks."""
     return may(actor, READ, {})
 
 
 def task_home(actor: Actor) -> str:
-    """Return the path below which somebody opens a task."""
     return PATH if reads_all(actor) else WORK

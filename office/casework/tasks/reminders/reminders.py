@@ -1,8 +1,7 @@
 """When the lead of a task is reminded of its deadline.
 
-A task's lead is the body (an agency or committee) that answers for it. A schedule lists the days
-before and after the deadline, for the council or for one unit. A step is one such day as a number,
-negative before the deadline.
+A schedule lists the days before and after the deadline, for the council or for one unit. A step is
+one such day as a number, negative before the deadline.
 """
 
 from collections.abc import Mapping
@@ -52,7 +51,6 @@ class Schedules:
 
 
 def _notice(row: RowMapping, today: date) -> str:
-    """Return the key of the reminder's text on a day."""
     return "reminders.notice_late" if row["due"] < today else "reminders.notice_soon"
 
 

@@ -37,8 +37,6 @@ reminded = Table(
 
 
 class TaskReminder(Record, frozen=True):
-    """A reminder that was sent to a task's lead."""
-
     stored_in = reminded
 
     id: int

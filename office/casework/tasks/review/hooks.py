@@ -1,9 +1,4 @@
-"""Marks the tasks whose source has changed, after every change and as days pass.
-
-A source is what a task was given from, and the task's `subject` is its key, such as `petition:12`.
-A mark is the task's `source_change`: it says what changed, until somebody keeps, updates or
-withdraws the task.
-"""
+"""Marks the tasks whose source has changed, after every change and as days pass."""
 
 from collections.abc import Iterator
 from datetime import timedelta

@@ -1,9 +1,8 @@
 """Works out each task's `source_change` by comparing its source with its `source_seen`.
 
-A source is what a task was given from, and a passage is its present text. A snapshot holds
-fingerprints of the source's parts; `source_seen` is the one that the task follows. `source_kept` is
-the source's fingerprint when somebody chose to keep the task regardless. These columns are the
-task's marks.
+A snapshot holds fingerprints of the source's parts; `source_seen` is the one that the task follows.
+`source_kept` is the source's fingerprint when somebody chose to keep the task regardless. These
+columns are the task's marks.
 """
 
 from collections.abc import Container

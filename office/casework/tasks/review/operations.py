@@ -1,9 +1,4 @@
-"""Keeps, updates or withdraws a task whose source has changed.
-
-A source is what a task was given from, and a passage is its present text. A task is marked while
-its `source_change` awaits a decision. Its terms are its quoted words, title, deadline, amount and
-lead, the body that answers for it.
-"""
+"""Keeps, updates or withdraws a task whose source has changed."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any

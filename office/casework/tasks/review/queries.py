@@ -1,9 +1,4 @@
-"""What the pages of a source and of a task show of each other.
-
-A source is what a task was given from, and a subject is its key, such as `petition:12`. A task is
-marked while a change of its source awaits a decision. Its terms are its words, deadline, amount and
-responsible body.
-"""
+"""What the pages of a source and of a task show of each other."""
 
 from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
@@ -50,7 +45,6 @@ class _DependentTask(TaskSummary, frozen=True):
 
 
 def review_of(request: PageRequest, task: Task) -> Review | None:
-    """Return how a task's source has changed, or None if the task is not marked."""
     if not task.source_change:
         return None
     state = Sources(request.db, request.today).get(task.subject)

@@ -25,7 +25,6 @@ class Snapshot(NamedTuple):
 
 
 def snapshot_of(**parts: object) -> Snapshot:
-    """Return the snapshot of a source with these parts."""
     return Snapshot(**{name: fingerprint_of(value) for name, value in parts.items()})
 
 

@@ -1,8 +1,4 @@
-"""Reads what the sources of tasks say now, and whether they still stand.
-
-A subject is the key of the source that a task comes from, such as `petition:12`. A passage is the
-source's text. A `Relation` says that a later act amends or repeals a resolution.
-"""
+"""Reads what the sources of tasks say now, and whether they still stand."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -70,7 +66,6 @@ class Sources:
         self._states: dict[str, SourceState] = {}
 
     def get(self, subject: str) -> SourceState:
-        """Return the state of a subject's source today."""
         if subject not in self._states:
             whole = whole_of(subject)
             for passage in passages_of(self._connection, whole, None):
@@ -105,7 +100,6 @@ class Sources:
 
     @cached_property
     def _recalled(self) -> set[int]:
-        """The ids of the papers that their senders have recalled."""
         channel = delivery_channel()
         return set(self._connection.scalars(channel.withdrawn)) if channel else set()
 

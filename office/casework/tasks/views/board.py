@@ -1,8 +1,4 @@
-"""The board: a column for each of the six statuses, and the next thing to do about them.
-
-The gold button is the page's one main action. A request is a request for more time, a step is a
-measure against a late task, and a task's lead is the body that answers for it.
-"""
+"""The board: a column for each of the six statuses, and the next thing to do about them."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -70,7 +66,6 @@ class NextAction(NamedTuple):
 
 
 def board(request: PageRequest) -> Response:
-    """Show the board, and on request the figures of each body."""
     scope = Scope(request.db, request, request.query)
     totals = count_statuses(request.db, request.today, scope.where)
     columns = [

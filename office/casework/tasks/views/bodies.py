@@ -23,8 +23,6 @@ _LINKS = {"list_link": list_link, "body_link": body_link}
 
 
 class TaskCounts(Record, frozen=True):
-    """The figures of a group of tasks."""
-
     total: int
     open: int
     overdue: int
@@ -34,19 +32,14 @@ class TaskCounts(Record, frozen=True):
 
 
 class BodyCounts(TaskCounts, frozen=True):
-    """The figures of the tasks that one body leads."""
-
     body: str
 
 
 class SourceCounts(TaskCounts, frozen=True):
-    """The figures of a body's tasks from one kind of source."""
-
     source: str
 
 
 def _figures(today: date) -> Select[*tuple[Any, ...]]:
-    """Select the fields of `TaskCounts`."""
     timely = timeliness(today)
     parts = {"open": IS_OPEN, "overdue": overdue(today), "extended": EXTENDED}
     parts |= {"timely": timely["yes"], "late": timely["no"]}

@@ -45,7 +45,6 @@ class Day(NamedTuple):
 
 
 def calendar(request: PageRequest) -> Response:
-    """Show five weeks of deadlines, from the week in the query on."""
     first = monday_of(request.query.get("week", ""), request.today)
     dates = [first + timedelta(days=at) for at in range(DAYS)]
     scope, works = Scope(request.db, request, request.query), load_deadlines(request.db).works

@@ -1,8 +1,4 @@
-"""Whose a task is and what it waits for, in SQL, alike for every view.
-
-A task may wait for a verdict on a report, a decision on more time (by its giver, or "referred" to
-the council's leaders), or a review because its source has changed.
-"""
+"""Whose a task is and what it waits for, in SQL, alike for every view."""
 
 from datetime import date
 
@@ -20,7 +16,6 @@ _FOLLOW = Policy(mine=READ.all, unit_column="owner_unit")
 
 
 def _extension(state: ExtensionState) -> ColumnElement[bool]:
-    """Return the condition that a task has a request for more time in this state."""
     return tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state == state))
 
 
@@ -33,7 +28,6 @@ WAITING: dict[str, ColumnElement[bool]] = {
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
-    """Return the condition that the user may read a task."""
     return readable(actor_of(request))
 
 
@@ -48,7 +42,6 @@ def followed_by(actor: Actor, day: date) -> ColumnElement[bool]:
 
 
 def whose(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
-    """Return the condition of each value of the filter "whose"."""
     return {"mine": assigned_to(actor), "followed": followed_by(actor, day)}
 
 

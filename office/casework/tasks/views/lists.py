@@ -1,7 +1,4 @@
-"""What the table of tasks shows and filters by. Board and calendar take the same filters.
-
-A subject is the key of the source that a task comes from, such as `petition:12`.
-"""
+"""What the table of tasks shows and filters by. Board and calendar take the same filters."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -135,7 +132,6 @@ class TaskListing(Listing):
         return _as_tasks(ordered_rows(tasks, self.where(selection), *order))
 
     def _key(self, name: str) -> ColumnElement[Any]:
-        """Return the expression by which the column `name` is sorted."""
         if name == "status":
             return _status_order(self.today)
         return tasks.c.number if name == "code" else super()._key(name)

@@ -17,7 +17,6 @@ from office.kit.rendering import render
 
 
 def every(request: PageRequest) -> Response:
-    """Show the table of tasks."""
     jobs = recent_jobs(request.db, request, [EXPORTER.job, IMPORTER.job])
     drafts = IMPORTER.waiting(request.db, request)
     done = get_action_summary(request.db, request, tasks)
@@ -49,6 +48,5 @@ def save_view(request: PageRequest) -> Response:
 
 
 def export(request: PageRequest) -> Response:
-    """Start the job that exports the listed tasks."""
     listing = listing_for(request.db, request, request.form.get("query", ""))
     return replace(EXPORTER, listing=listing).start(request)

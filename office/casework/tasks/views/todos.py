@@ -67,7 +67,6 @@ def _total(actor: Actor, day: date) -> Select[int]:
 
 
 def count(request: PageRequest) -> int:
-    """Return how many tasks wait for the user, for the menu."""
     return request.db.scalar(_total(actor_of(request), request.today)) or 0
 
 

@@ -1,7 +1,4 @@
-"""Finds the first deadline whose tasks have no report yet, for the calendar's reminder button.
-
-A task's lead is the body (an agency or committee) that answers for it.
-"""
+"""Finds the first deadline whose tasks have no report yet, for the calendar's reminder button."""
 
 from datetime import date, timedelta
 from typing import NamedTuple

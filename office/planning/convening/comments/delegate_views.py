@@ -1,7 +1,4 @@
-"""A delegate chooses a subject, and writes, changes or takes back a comment.
-
-A subject is what a comment is about: the session, an agenda item, or one version of a document.
-"""
+"""A delegate chooses a subject, and writes, changes or takes back a comment."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -23,7 +20,6 @@ class CommentForm(Form):
 
 
 def index(request: PageRequest) -> Response:
-    """List the delegate's comments, and the subjects on which they can still comment."""
     context = get_session(request)
     subjects = _user_subjects(request.db, request, context)
     offered = [
@@ -36,7 +32,6 @@ def index(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show the form for the delegate's comment on one subject."""
     context = get_session(request)
     subject = _get_subject(request.db, request, context)
     return _page(
@@ -84,7 +79,6 @@ def _user_subjects(
 def _get_subject(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> CommentSubject:
-    """Return the subject that the query string names, or raise NotFound."""
     wanted = request.query.get("item", ""), parse_id(request.query.get("version", ""))
     for subject in _user_subjects(connection, request, context):
         if (subject.item, subject.version) == wanted:

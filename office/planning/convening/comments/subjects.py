@@ -31,7 +31,6 @@ class CommentSubject(Struct, kw_only=True):
 
     @property
     def query(self) -> str:
-        """The query string that names this subject in a URL."""
         return urlencode({"version": self.version} if self.version else {"item": self.item})
 
 

@@ -25,8 +25,6 @@ comments = Table(
 
 
 class DelegateComment(Record, frozen=True):
-    """A delegate's comment on a session, an item or a version of a document."""
-
     stored_in = comments
 
     id: int

@@ -1,8 +1,4 @@
-"""The office reads the comments item by item, and exports them as a table.
-
-Delegates write them before a session. A subject is what a comment is about: the session, an agenda
-item, or one version of a document.
-"""
+"""The office reads the comments item by item, and exports them as a table."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -82,7 +78,6 @@ def as_table(form: str, title: str, note: str, headings: list[str], rows: Sequen
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each coming session that has unread comments."""
     for context in upcoming_sessions(request):
         if count := _unread_in(request, context):
             yield Todo(
@@ -111,7 +106,6 @@ def _unread_in(request: PageRequest, context: SessionContext) -> int:
 
 
 def _commented(request: PageRequest, context: SessionContext) -> list[CommentSubject]:
-    """Return the subjects that have comments and that the user may know of."""
     subjects = subjects_of(request.db, context, request.user.language, findable(reader_of(request)))
     return [subject for subject in subjects if subject.comments]
 
