@@ -105,7 +105,11 @@ def _report(tx: Change, files: dict[str, Files]) -> None:
     unreported = select(tasks).where(tasks.c.subject != "", tasks.c.reported_on.is_(None))
     for start, (claim, text) in REPORTS.items():
         for task in tx.connection.execute(unreported.where(tasks.c.title.startswith(start))).all():
-            said = {"claim": claim, "text": text, "notation": f"{870 + task.id}/BC"}
+            said: reports.ReportContent = {
+                "claim": claim,
+                "text": text,
+                "notation": f"{870 + task.id}/BC",
+            }
             report = reports.draft(tx, task.id, Body(task.body, task.unit), on_paper=True, **said)
             prove(tx, report, files[start])
             reports.send(tx, report)

@@ -113,7 +113,12 @@ def _give(tx: Change, id: int, lead: Body, what: str, *days: int) -> None:
 
 
 def _finish(tx: Change, task: int, lead: Body, day: date, words: str) -> None:
-    said = {"claim": "done", "text": words, "notation": f"{400 + 13 * task}/BC"}
-    report = reports.draft(tx, task, lead, on_paper=True, day=day, **said)
+    said: reports.ReportContent = {
+        "day": day,
+        "claim": "done",
+        "text": words,
+        "notation": f"{400 + 13 * task}/BC",
+    }
+    report = reports.draft(tx, task, lead, on_paper=True, **said)
     reports.send(tx, report)
     reports.judge(tx, report, accepted=True)

@@ -59,9 +59,13 @@ def _task(line: Line, directory: Directory, today: date) -> NewTask:
 
 
 def _report(tx: Change, task: int, lead: Body, line: Line, day: date) -> None:
-    said = {"claim": line["claim"], "text": line["report"], "notation": f"{870 + 37 * task}/BC"}
-    done = int(line["done"]) if line["done"] else None
-    report = reports.draft(tx, task, lead, on_paper=True, day=day, amount_done=done, **said)
+    said: reports.ReportContent = {
+        "claim": line["claim"],
+        "text": line["report"],
+        "notation": f"{870 + 37 * task}/BC",
+    }
+    said["day"], said["amount_done"] = day, int(line["done"]) if line["done"] else None
+    report = reports.draft(tx, task, lead, on_paper=True, **said)
     reports.send(tx, report)
     if line["verdict"] != "sent":
         accepted = line["verdict"] == "accepted"

@@ -1,6 +1,7 @@
 """Takes a body's answer from its draft, through the centre's review, to the reporter's verdict."""
 
 from datetime import date
+from typing import Any
 
 from sqlalchemy import Connection, select
 
@@ -38,7 +39,7 @@ def decide_extension(tx: Change, case_id: int, *, granted: bool, why: str = "") 
     later = terms.moved_columns(
         case, terms.terms_of(case)._replace(due=until), own._replace(due=max(own.due, until))
     )
-    extension = later | {"extended": True} if granted else {}
+    extension: dict[str, Any] = later | {"extended": True} if granted else {}
     case = store.take_step(tx, case_id, step, why, until, asked_due=None, **extension)
     notifications.notify_lead(tx, case, f"feedback.notice_{step}", reason=why)
 
@@ -65,8 +66,9 @@ def send(tx: Change, answer_id: int, *, on_paper: bool = False) -> None:
     if not on_paper and (reason := why_cannot_answer(tx.connection, case, tx.by.actor, tx.now)):
         raise UserError(reason)
     tx.update(answers, answer_id, state=AnswerState.SENT, day=today, owner=tx.by.actor)
-    under_review = {"state": State.REVIEWING, "stopped_on": today, "asked_due": None}
-    store.take_step(tx, case.id, Step.ANSWERED, **under_review)
+    store.take_step(
+        tx, case.id, Step.ANSWERED, state=State.REVIEWING, stopped_on=today, asked_due=None
+    )
 
 
 def send_back(tx: Change, case_id: int, reason: str) -> None:
@@ -93,9 +95,17 @@ def publish(tx: Change, case_id: int) -> None:
     )
     proven = not answer.declines and tx.connection.scalar(approved_photos.limit(1)) is not None
     tx.update(answers, answer.id, state=AnswerState.PUBLISHED)
-    days = {"done_on": answer.day, "published_on": store.today_of(tx), "stopped_on": None}
     state = State.DECLINED if answer.declines else State.ANSWERED
-    store.take_step(tx, case_id, Step.PUBLISHED, state=state, proven=proven, **days)
+    store.take_step(
+        tx,
+        case_id,
+        Step.PUBLISHED,
+        state=state,
+        proven=proven,
+        done_on=answer.day,
+        published_on=store.today_of(tx),
+        stopped_on=None,
+    )
 
 
 def confirm(tx: Change, case_id: int, rating: int | None = None) -> None:
@@ -121,12 +131,22 @@ def object_to(tx: Change, case_id: int, ground: str, words: str) -> None:
     head = notifications.find_other_head(
         tx, case, last_answer(tx.connection, case_id, AnswerState.PUBLISHED)
     )
-    reopened = {"state": State.HANDLING, "done_on": None, "published_on": None, "proven": False}
     later = terms.moved_columns(
         case, terms.terms_of(case)._replace(due=due), terms.own_terms(case)._replace(due=due)
     )
     case = store.take_step(
-        tx, case_id, Step.REOPENED, ground, due, **reopened, **later, reopened_on=today, person=head
+        tx,
+        case_id,
+        Step.REOPENED,
+        ground,
+        due,
+        state=State.HANDLING,
+        done_on=None,
+        published_on=None,
+        proven=False,
+        **later,
+        reopened_on=today,
+        person=head,
     )
     notifications.notify_lead(tx, case, "feedback.notice_reopened")
     alarms.heed(tx, case_id, words)

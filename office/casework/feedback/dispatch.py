@@ -24,8 +24,8 @@ from office.kit.changes import Change, history
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 
-_NO_WAIT = {"stopped_on": None, "asked_due": None}
-_NO_LEAD = {"state": State.RECEIVED, "body": "", "unit": None, "person": ""}
+_NO_WAIT: dict[str, Any] = {"stopped_on": None, "asked_due": None}
+_NO_LEAD: dict[str, Any] = {"state": State.RECEIVED, "body": "", "unit": None, "person": ""}
 
 
 def route(tx: Change, case_id: int, lead: Body, *, urgent: bool = False, person: str = "") -> None:
@@ -110,8 +110,17 @@ def reject(
     case = store.get_case(tx.connection, case_id)
     check_state(case, *OPEN)
     notifications.tell_to_stop(tx, case)
-    values = {"state": State.REJECTED, "reason": reason, "remark": where_to, "public": False}
-    store.take_step(tx, case_id, Step.REJECTED, where_to, **values, **_NO_WAIT)
+    store.take_step(
+        tx,
+        case_id,
+        Step.REJECTED,
+        where_to,
+        state=State.REJECTED,
+        reason=reason,
+        remark=where_to,
+        public=False,
+        **_NO_WAIT,
+    )
     if not with_merged:
         release_merged(tx, case_id)
 
@@ -127,8 +136,9 @@ def merge(tx: Change, case_id: int, into: int) -> None:
     if case_id == into:
         raise UserError("feedback.merge_into_itself")
     notifications.tell_to_stop(tx, case)
-    values = {"state": State.DUPLICATE, "same_as": into, "public": False}
-    store.take_step(tx, case_id, Step.MERGED, **values, **_NO_WAIT)
+    store.take_step(
+        tx, case_id, Step.MERGED, state=State.DUPLICATE, same_as=into, public=False, **_NO_WAIT
+    )
     store.amend(tx, into, people=main.people + case.people)
     settle(tx, into)
 
@@ -222,7 +232,9 @@ def resume(tx: Change, case_id: int, reply: str) -> None:
     )
     first_reporter = reporters.update().filter_by(feedback=case_id, decides=True)
     tx.connection.execute(first_reporter.values(reply=clean_input(reply)))
-    values = {"state": State.HANDLING if case.body else State.RECEIVED, "stopped_on": None}
-    case = store.take_step(tx, case_id, Step.RESUMED, "", later["due"], **values, **later)
+    state = State.HANDLING if case.body else State.RECEIVED
+    case = store.take_step(
+        tx, case_id, Step.RESUMED, "", later["due"], state=state, stopped_on=None, **later
+    )
     notifications.notify_lead(tx, case, "feedback.notice_resumed")
     alarms.heed(tx, case_id, reply)

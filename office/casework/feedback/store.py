@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 from math import cos, radians
-from typing import Any
+from typing import TypedDict, Unpack
 
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Select, func, select
@@ -133,13 +133,56 @@ def list_nearby(
     return sorted(nearby, key=lambda entry: entry[0])
 
 
-def amend(tx: Change, case_id: int, /, **values: Any) -> None:
+class CaseColumns(TypedDict, total=False):
+    """The columns that may change after a case is received."""
+
+    kind: str
+    title: str
+    text: str
+    public: bool
+    commune: int | None
+    place: str
+    village: str
+    lat: float | None
+    lon: float | None
+    public_place: bool | None
+    people: int
+    received_at: int
+    received_on: date
+    state: str
+    reason: str
+    remark: str
+    same_as: int | None
+    urgent: bool
+    body: str
+    unit: int | None
+    person: str
+    first_due: date
+    due: date
+    asked_due: date | None
+    stopped_on: date | None
+    done_on: date | None
+    published_on: date | None
+    extended: bool
+    proven: bool
+    verdict: str
+    rating: int | None
+    reopened_on: date | None
+    last_step: str
+    moved_on: date
+    own_urgent: bool | None
+    own_first_due: date | None
+    own_due: date | None
+    was_same_as: int | None
+
+
+def amend(tx: Change, case_id: int, /, **values: Unpack[CaseColumns]) -> None:
     """Update a case's columns and the columns derived from them.
 
     A lead body that loses the case also loses its links to it.
     """
     before = get_case(tx.connection, case_id).as_dict()
-    after = before | values
+    after = {**before, **values}
     tx.update(cases, case_id, **values, **derived_values(cases, after))
     reassigned = (after["body"], after["unit"]) != (before["body"], before["unit"])
     if reassigned or values.get("state") in UNCOUNTED:
@@ -147,10 +190,17 @@ def amend(tx: Change, case_id: int, /, **values: Any) -> None:
 
 
 def take_step(
-    tx: Change, case_id: int, step: Step, text: str = "", day: date | None = None, /, **values: Any
+    tx: Change,
+    case_id: int,
+    step: Step,
+    text: str = "",
+    day: date | None = None,
+    /,
+    **values: Unpack[CaseColumns],
 ) -> FeedbackCase:
     """Update a case, add the step to its history, and return the updated case."""
-    amend(tx, case_id, **values, last_step=step, moved_on=today_of(tx))
+    values["last_step"], values["moved_on"] = step, today_of(tx)
+    amend(tx, case_id, **values)
     case = get_case(tx.connection, case_id)
     payload = {"actor": tx.by.actor, "body": case.body, "text": text, "day": day}
     tx.insert(steps, feedback=case_id, at=tx.now, step=step, **payload)

@@ -9,7 +9,7 @@ from office.casework.tasks import notifications, store
 from office.casework.tasks.escalation.rules import ExplanationStatus
 from office.casework.tasks.escalation.tables import explanations, steps
 from office.casework.tasks.giving.sheet import State
-from office.casework.tasks.giving.tables import SavedLine, drafts
+from office.casework.tasks.giving.tables import SavedRow, drafts
 from office.casework.tasks.rules import UNDECIDED, ReportState
 from office.casework.tasks.tables import (
     StoredTask,
@@ -65,12 +65,12 @@ def _load[RecordT: Record](
 def _pass_drafts(tx: Change, old: str, heir: str) -> None:
     """Name the heir in tasks that are not given yet, so that none goes to the merged body."""
     named = (drafts.c.lead == old) | drafts.c.helping.contains(old, autoescape=True)
-    for line in _load(tx, SavedLine, drafts.c.state == State.OPEN, named):
-        names = (entry.strip() for entry in (line.lead, *line.helping.split(";")))
+    for row in _load(tx, SavedRow, drafts.c.state == State.OPEN, named):
+        names = (entry.strip() for entry in (row.lead, *row.helping.split(";")))
         lead, *helping = dict.fromkeys(heir if name == old else name for name in names)
-        person = "" if line.lead == old else line.person
+        person = "" if row.lead == old else row.person
         tx.update(
-            drafts, line.id, lead=lead, helping="; ".join(filter(None, helping)), person=person
+            drafts, row.id, lead=lead, helping="; ".join(filter(None, helping)), person=person
         )
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from typing import TypedDict
 
 from msgspec import Struct, structs
 from sqlalchemy import select
@@ -70,7 +71,7 @@ def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
     )
     del values["lead"], values["helping"]
     values |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
-    values |= giver(tx, tx.by.actor) | {"first_due": new.due}
+    values.update(giver(tx, tx.by.actor), first_due=new.due)
     values["given_on"] = new.given_on or localtime(tx.now).date()
     return int(tx.insert(tasks, **values | more | derived_values(tasks, values)))
 
@@ -211,7 +212,12 @@ def lapse_extensions(tx: Change, task: int) -> None:
         retire_notices(tx.connection, tx.now, asked, notice.c.link == f"{store.PATH}/{task}")
 
 
-def giver(tx: Change, person: str, preferred: int | None = None) -> dict[str, str | int | None]:
+class Giver(TypedDict):
+    owner: str
+    owner_unit: int | None
+
+
+def giver(tx: Change, person: str, preferred: int | None = None) -> Giver:
     """Return the columns `owner` and `owner_unit` for a task that this person gives.
 
     Of the units in which they hold a post, `preferred` is chosen if it is one. A group of delegates

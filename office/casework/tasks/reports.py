@@ -3,7 +3,8 @@
 A report `on_paper` came as a letter, and the office typed it in for the body.
 """
 
-from typing import Any
+from datetime import date
+from typing import TypedDict, Unpack
 
 from msgspec import structs
 from sqlalchemy import Connection, func, select
@@ -27,13 +28,26 @@ from office.kit.files.tables import attachments
 from office.kit.rights.bodies import Body
 
 
-def draft(tx: Change, task: int, body: Body, *, on_paper: bool = False, **columns: Any) -> int:
+class ReportContent(TypedDict, total=False):
+    """What is saved in a draft. `owner` and `day` default to whoever saves it, and today."""
+
+    owner: str
+    day: date
+    claim: str
+    notation: str
+    text: str
+    amount_done: int | None
+
+
+def draft(
+    tx: Change, task: int, body: Body, *, on_paper: bool = False, **content: Unpack[ReportContent]
+) -> int:
     """Save a body's only draft of a report on a task, and return its id.
 
-    `columns` are what was typed. Evidence is attached to the draft.
+    Evidence is attached to the draft.
     """
     identity = {"task": task, "body": body.body, "on_paper": on_paper, "state": ReportState.DRAFT}
-    values = {"owner": tx.by.actor, "day": localtime(tx.now).date()} | columns
+    values = {"owner": tx.by.actor, "day": localtime(tx.now).date(), **content}
     if existing := tx.connection.scalar(select(reports.c.id).filter_by(**identity)):
         tx.update(reports, existing, **values)
         return int(existing)
@@ -98,10 +112,13 @@ def _update_task(tx: Change, report: TaskReport, *, accepted: bool) -> None:
     if accepted and claim == Status.DONE and is_short(task.amount, amount_done):
         claim = Status.PARTLY_DONE
     status = status_after(task.status, claim, accepted=accepted, of_lead=of_lead)
-    values: dict[str, Any] = {"status": status, "amount_done": amount_done}
+    values: store.TaskColumns = {"status": status, "amount_done": amount_done}
     if status != task.status and status in ENDING:
         lapse_extensions(tx, task.id)
-        values |= {"done_on": report.day} if status is Status.DONE else {"remark": report.text}
+        if status is Status.DONE:
+            values["done_on"] = report.day
+        else:
+            values["remark"] = report.text
     store.amend(tx, task.id, **values)
 
 

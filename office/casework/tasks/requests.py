@@ -81,7 +81,7 @@ def request_work(
     task = earlier.task
     if earlier.is_done:
         return task.id
-    values = {
+    values: dict[str, Any] = {
         "title": new.title,
         "quote": origin.quote,
         "source_title": origin.source_title,

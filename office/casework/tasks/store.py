@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import ColumnElement, Connection, Select, case, func, select
 
@@ -123,10 +123,42 @@ def helpers_of(connection: Connection, task: int) -> Sequence[TaskHelper]:
     return fetch_all(connection, TaskHelper, query)
 
 
-def amend(tx: Change, task: int, /, **values: Any) -> None:
+class TaskColumns(TypedDict, total=False):
+    """The columns that may change after a task is given."""
+
+    owner: str
+    owner_unit: int | None
+    source: str
+    subject: str
+    source_title: str
+    source_path: str
+    quote: str
+    session: int | None
+    paper: int | None
+    title: str
+    product: str
+    body: str
+    unit: int | None
+    person: str
+    first_due: date
+    due: date
+    due_basis: str
+    status: str
+    remark: str
+    reported_on: date | None
+    done_on: date | None
+    amount: int | None
+    amount_done: int | None
+    amount_of: str
+    source_seen: str
+    source_kept: str
+    source_change: str
+
+
+def amend(tx: Change, task: int, /, **values: Unpack[TaskColumns]) -> None:
     """Update some columns of a task, and its derived columns for search and sorting."""
     before = get_task(tx.connection, task)
-    tx.update(tasks, task, **values, **derived_values(tasks, before.as_dict() | values))
+    tx.update(tasks, task, **values, **derived_values(tasks, {**before.as_dict(), **values}))
 
 
 def is_correctable(connection: Connection, task: Task) -> bool:

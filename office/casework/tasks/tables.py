@@ -48,7 +48,7 @@ tasks = Table(
     Column("amount", BigInteger),  # 2150
     Column("amount_done", BigInteger),
     text_column("amount_of"),  # "m kè"
-    # See `office/casework/tasks/review/`: fingerprints of the source as the task follows it, and as it was
+    # See `review/`: fingerprints of the source as the task follows it, and as it was
     # when somebody kept the task regardless; and the `SourceChange` that waits for a decision.
     Column("source_seen", Text, nullable=False, server_default=""),
     Column("source_kept", Text, nullable=False, server_default=""),

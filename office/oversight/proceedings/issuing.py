@@ -222,10 +222,10 @@ def _update_task(tx: Change, task: Task, state: SourceState, *, is_only_task: bo
     assert state.passage
     passage, changes = state.passage, changes_of(task, state, task.source_seen)
     terms = propose(tx.connection, task, state)
-    terms["lead"] = passage.lead if SourceChange.LEAD in changes else task.body
-    terms["due"] = (SourceChange.DUE in changes and passage.due) or task.due
+    terms.lead = passage.lead if SourceChange.LEAD in changes else task.body
+    terms.due = passage.due if SourceChange.DUE in changes and passage.due else task.due
     if is_only_task and SourceChange.WORDS in changes:
-        terms |= {"title": " ".join(passage.text.split()), "quote": passage.text}
+        terms.title, terms.quote = " ".join(passage.text.split()), passage.text
     basis = task.due_basis.replace(task.source_title, passage.origin.source_title)
     store.amend(tx, task.id, due_basis=basis)
     update(tx, task, state, terms)

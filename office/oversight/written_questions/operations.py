@@ -222,8 +222,16 @@ def enter_answer(
         FILES.amend(tx, answer.id, files, "")
         return
     lead = Body(request.task.body, request.task.unit)
-    values = {"claim": Status.DONE, "day": day, "notation": notation, "text": text}
-    report = reports.draft(tx, request.task.id, lead, on_paper=True, **values)
+    report = reports.draft(
+        tx,
+        request.task.id,
+        lead,
+        on_paper=True,
+        claim=Status.DONE,
+        day=day,
+        notation=notation,
+        text=text,
+    )
     EVIDENCE.amend(tx, report, files, "")
     reports.send(tx, report)
     reports.judge(tx, report, accepted=True)  # `hooks.changed` passes it on

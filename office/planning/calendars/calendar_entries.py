@@ -1,4 +1,4 @@
-"""Builds calendar entries for sessions, bodies' meetings and lines added by hand.
+"""Builds calendar entries for sessions, bodies' meetings and entries added by hand.
 
 An outline is the cached summary of a session or meeting; only those are read, so that no journal is
 replayed.
@@ -28,7 +28,7 @@ from office.kit.search.sources import joined
 from office.planning.calendars.paths import LINES, PATH, home_of
 from office.planning.calendars.permissions import KEEP
 from office.planning.calendars.rules import DAY, overlaps
-from office.planning.calendars.tables import ScheduleLine, lines
+from office.planning.calendars.tables import ManualEntry, lines
 from office.planning.convening.tables import issues
 from office.planning.invitations.calendar_file import event_key
 from office.planning.invitations.paths import MEETINGS, OWN
@@ -50,8 +50,8 @@ class MeetingEntry(CalendarEntry, frozen=True, kw_only=True):
     status: tuple[str, str] | None  # a kind of the macro `state`, and a catalogue key
 
 
-class VersionedLine(ScheduleLine, frozen=True):
-    """A line with its version, by which calendar apps notice a change."""
+class VersionedEntry(ManualEntry, frozen=True):
+    """An entry with its version, by which calendar apps notice a change."""
 
     version: int
 
@@ -61,7 +61,7 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
     yield from _sessions(connection, query, names)
     yield from _meetings(connection, query, names)
     yield from _cancelled_meetings(connection, query)
-    yield from _lines(connection, query)
+    yield from _manual_entries(connection, query)
 
 
 def is_invited(entry: CalendarEntry) -> bool:
@@ -72,8 +72,8 @@ def is_invited(entry: CalendarEntry) -> bool:
     return entry.mine or (isinstance(entry, MeetingEntry) and entry.invited)
 
 
-def line_key(line: int) -> str:
-    return f"line-{line}"
+def manual_key(manual: int) -> str:
+    return f"line-{manual}"
 
 
 def dated_sittings(outline: Outline) -> list[Sitting]:
@@ -221,25 +221,25 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
         )
 
 
-def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+def _manual_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
     keeps = may(query.actor, KEEP, None)
     last_day = func.coalesce(lines.c.last_day, lines.c.day)
     in_period = select(lines, version_column(lines)).where(
         lines.c.day <= query.last, last_day >= query.first
     )
-    for line in fetch_all(connection, VersionedLine, in_period):
-        mine = query.actor.person in line.people
+    for manual in fetch_all(connection, VersionedEntry, in_period):
+        mine = query.actor.person in manual.people
         yield CalendarEntry(
-            key=line_key(line.id),
-            title=line.title,
-            starts=f"{line.day}T{line.starts}".removesuffix("T"),
-            ends=f"{line.last_day or line.day}T{line.ends}".removesuffix("T"),
-            place=line.place,
-            chair=line.chair,
-            attendees=line.attendees,
-            note=line.note,
-            sequence=line.version if mine else 0,
-            path=f"{LINES}/{line.id}",
+            key=manual_key(manual.id),
+            title=manual.title,
+            starts=f"{manual.day}T{manual.starts}".removesuffix("T"),
+            ends=f"{manual.last_day or manual.day}T{manual.ends}".removesuffix("T"),
+            place=manual.place,
+            chair=manual.chair,
+            attendees=manual.attendees,
+            note=manual.note,
+            sequence=manual.version if mine else 0,
+            path=f"{LINES}/{manual.id}",
             audience=Audience.COUNCIL,
             mine=mine,
             readable=keeps,

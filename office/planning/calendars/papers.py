@@ -58,14 +58,14 @@ def _table(days: dict[date, list[CalendarEntry]]) -> Table:
         if not entries and day.isoweekday() > 5:
             continue
         name = t(f"dates.weekday_{day.isoweekday()}") + f"\n{day:%d/%m}"
-        lines = [_line(entry, day) for entry in entries] or [("",) * (len(COLUMNS) - 1)]
-        cells.append(Cell(len(rows) + 1, 0, 1, len(lines), ((name, "b"),)))
-        rows += [("" if index else name, *line) for index, line in enumerate(lines)]
+        of_day = [_cells_of(entry, day) for entry in entries] or [("",) * (len(COLUMNS) - 1)]
+        cells.append(Cell(len(rows) + 1, 0, 1, len(of_day), ((name, "b"),)))
+        rows += [("" if index else name, *row) for index, row in enumerate(of_day)]
     heads = tuple(t(f"calendars.{column}") for column in COLUMNS)
     return Table(heads, tuple(rows), tuple(COLUMNS.values()), tuple(cells))
 
 
-def _line(entry: CalendarEntry, day: date) -> tuple[str, ...]:
+def _cells_of(entry: CalendarEntry, day: date) -> tuple[str, ...]:
     """Return an entry's cells for a day: time, content, chair, attendees and place."""
     hours = hours_on(entry, day)
     time = t(f"calendars.part_{part_of_day(hours)}") + "\n" + hours.replace("–", "– ")

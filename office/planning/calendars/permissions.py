@@ -9,6 +9,6 @@ from office.kit.roles import OFFICE_AND_DESK
 STAFF = OFFICE_AND_DESK | POST_HOLDERS
 PARTICIPANTS = InAnySession({Role.DELEGATE, Role.BEHALF, Role.INVITEE, Role.OBSERVER})
 COUNCIL_STAFF = OFFICE_AND_DESK | INSIDE
-# The National Assembly delegation sees only its own lines of a week, so that it can share them.
+# The National Assembly delegation sees only its own entries of a week, so that it can share them.
 WEEK_READERS = COUNCIL_STAFF | DELEGATION_POSTS
 KEEP = OFFICE_ONLY

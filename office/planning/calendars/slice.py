@@ -17,7 +17,7 @@ from office.planning.calendars.permissions import (
     WEEK_READERS,
 )
 
-FIELDS = 2000  # two for each line of a week, or one for each person
+FIELDS = 2000  # two for each entry of a week, or one for each person
 
 
 def _pages(home: str, anyone: Allowed, inside: Allowed, doors: tuple[Door, ...]) -> list[Page]:
@@ -35,9 +35,9 @@ SLICE = Slice(
         *_pages(PATH, STAFF, COUNCIL_STAFF, STAFF_DOOR),
         *_pages(OWN, PARTICIPANTS, DELEGATES, SEAT_DOOR),
         Page(WEEK, WEEK_READERS, post=week_views.share, fields=FIELDS),
-        Page(f"{LINES}/new", KEEP.allowed, week_views.line, week_views.line, FIELDS),
-        Page(f"{LINES}/{{id}}", KEEP.allowed, week_views.line, week_views.line, FIELDS),
-        Page(f"{LINES}/{{id}}/remove", KEEP.allowed, post=week_views.remove_line),
+        Page(f"{LINES}/new", KEEP.allowed, week_views.edit_entry, week_views.edit_entry, FIELDS),
+        Page(f"{LINES}/{{id}}", KEEP.allowed, week_views.edit_entry, week_views.edit_entry, FIELDS),
+        Page(f"{LINES}/{{id}}/remove", KEEP.allowed, post=week_views.remove_entry),
         # Stored notices link to this address.
         Page("/my/invitations", ACCOUNT_HOLDERS, views.redirect_invitations, doors=SEAT_DOOR),
         Page(SECRET_PATH, ANYBODY, feed_views.subscribed, doors=()),  # the handler checks the key

@@ -1,5 +1,4 @@
-"""Collects calendar entries from all features, filters them for a reader, and stores who sees them.
-"""
+"""Collects all slices' calendar entries, filters them for a reader, and stores who sees them."""
 
 from datetime import date
 

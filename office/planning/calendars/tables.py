@@ -1,4 +1,4 @@
-"""Lines added by hand, the audiences chosen for entries, and subscriptions."""
+"""Entries added by hand, the audiences chosen for entries, and subscriptions."""
 
 from datetime import date
 
@@ -23,8 +23,8 @@ lines = Table(
 )
 
 
-class ScheduleLine(Record, frozen=True):
-    """A line that the Office has added to the weekly schedule by hand."""
+class ManualEntry(Record, frozen=True):
+    """An entry that the Office has added to the weekly schedule by hand."""
 
     stored_in = lines
 
@@ -41,7 +41,7 @@ class ScheduleLine(Record, frozen=True):
     people: list[str]
 
 
-# A new choice is a new row. The portal shows a published line only while its row exists.
+# A new choice is a new row. The portal shows a published entry only while its row exists.
 choices = Table(
     "calendar_choice",
     office,

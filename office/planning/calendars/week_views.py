@@ -1,4 +1,4 @@
-"""The weekly work schedule: who sees each line, lines added by hand, and the paper."""
+"""The weekly work schedule: who sees each entry, entries added by hand, and the paper."""
 
 from datetime import date, timedelta
 
@@ -19,11 +19,11 @@ from office.kit.forms.views import render_form, save_form
 from office.kit.rights.ability import Action, find_unable
 from office.kit.shortcuts import or_404
 from office.planning.calendars import store
-from office.planning.calendars.calendar_entries import line_key
+from office.planning.calendars.calendar_entries import manual_key
 from office.planning.calendars.papers import weekly_schedule
 from office.planning.calendars.paths import PATH
 from office.planning.calendars.rules import week_of, wording_of
-from office.planning.calendars.tables import ScheduleLine, lines
+from office.planning.calendars.tables import ManualEntry, lines
 from office.planning.calendars.views import AUDIENCES, all_entries, calendar, requested_day
 from office.sessions.meetings.queries import list_bodies
 from office.sessions.members.rules import roster_of
@@ -33,7 +33,7 @@ from office.text.official.files import MAKERS
 LONGEST = timedelta(days=92)
 
 
-class LineForm(Form):
+class EntryForm(Form):
     title = TextField("calendars.content", required=True, width=6, longest=400)
     day = DateField("calendars.from_day", required=True, width=2)
     starts = HourField("calendars.starts")
@@ -90,13 +90,13 @@ def as_file(request: PageRequest) -> Response:
     return download(request, make_file(maker, paper), f"lich-cong-tac-tuan-{first}.{ending}")
 
 
-def line(request: PageRequest) -> Response:
+def edit_entry(request: PageRequest) -> Response:
     candidates = _candidates(request)
     names = accounts.names(request.site.auth)
 
-    def build(connection: Connection) -> LineForm:
-        stored = _get_line(connection, request)
-        form = LineForm(
+    def build(connection: Connection) -> EntryForm:
+        stored = _get_manual_entry(connection, request)
+        form = EntryForm(
             request.user.language,
             with_ticks(request, "people"),
             stored.as_dict() if stored else None,
@@ -110,8 +110,8 @@ def line(request: PageRequest) -> Response:
             form.day.data = requested_day(request)
         return form
 
-    def save(tx: Change, form: LineForm) -> int:
-        if stored := _get_line(tx.connection, request):
+    def save(tx: Change, form: EntryForm) -> int:
+        if stored := _get_manual_entry(tx.connection, request):
             tx.update(lines, stored.id, **form.data)
         else:
             tx.insert(lines, **form.data)
@@ -120,25 +120,25 @@ def line(request: PageRequest) -> Response:
     if day := save_form(request, build, save):
         return request.redirect(f"{PATH}?day={date.fromordinal(day)}&saved")
     form = build(request.db)
-    return render_form(request, form, "calendars/line.html", is_new="id" not in request.path)
+    return render_form(request, form, "calendars/entry.html", is_new="id" not in request.path)
 
 
-def remove_line(request: PageRequest) -> Response:
-    """Delete a line that was added by hand, with its chosen audience, and show its week."""
+def remove_entry(request: PageRequest) -> Response:
+    """Delete an entry that was added by hand, with its chosen audience, and show its week."""
 
     def work(tx: Change) -> str:
-        stored = get_or_404(tx.connection, ScheduleLine, parse_id(request.path["id"]))
-        store.forget_choice(tx, line_key(stored.id))
+        stored = get_or_404(tx.connection, ManualEntry, parse_id(request.path["id"]))
+        store.forget_choice(tx, manual_key(stored.id))
         tx.delete(lines, stored.id)
         return str(stored.day)
 
     return request.redirect(f"{PATH}?day={run_idempotent(request, work)}&saved")
 
 
-def _get_line(connection: Connection, request: PageRequest) -> ScheduleLine | None:
+def _get_manual_entry(connection: Connection, request: PageRequest) -> ManualEntry | None:
     if "id" not in request.path:
         return None
-    return get_or_404(connection, ScheduleLine, parse_id(request.path["id"]))
+    return get_or_404(connection, ManualEntry, parse_id(request.path["id"]))
 
 
 def _candidates(request: PageRequest) -> dict[str, str]:

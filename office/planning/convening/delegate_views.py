@@ -31,10 +31,10 @@ def index(request: PageRequest) -> Response:
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
     issue = _get_user_issue(request)
-    papers = queries.papers_for(request.db, reader_of(request), issue.session)
+    documents = queries.documents_for(request.db, reader_of(request), issue.session)
     reply = queries.replies_to(request.db, issue).get(request.session.person)
     is_signed = signed_file(request.db, issue) is not None
-    values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
+    values: dict[str, Any] = notice_context(request, issue.summons, documents) | {
         "issue": issue,
         "reply": reply,
         "is_signed": is_signed,
@@ -55,9 +55,9 @@ def answer(request: PageRequest) -> Response:
 
 def as_file(request: PageRequest) -> Response:
     issue = _get_user_issue(request)
-    papers = queries.papers_for(request.db, reader_of(request), issue.session)
+    documents = queries.documents_for(request.db, reader_of(request), issue.session)
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
-    result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, papers))
+    result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, documents))
     return download(request, result, FILE_NAME)
 
 

@@ -94,16 +94,16 @@ def _draft_of(session: int, summons: Summons) -> PaperDraft:
 
 def _programme(summons: Summons) -> Table:
     """Return the table of items. A sitting's heading is bold, and stands above their titles."""
-    heads, *lines = agenda_rows(LANGUAGES[0], summons, {})
+    heads, *agenda = agenda_rows(LANGUAGES[0], summons, {})
     column = heads.index(say("convening.head_what"))
     span = len(heads) - column
     rows, cells = [], []
-    for number, line in enumerate(lines, 1):
-        if line[1:]:
-            rows.append(tuple(line))
+    for number, row in enumerate(agenda, 1):
+        if row[1:]:
+            rows.append(tuple(row))
         else:
-            rows.append((*[""] * column, line[0], *[""] * (span - 1)))
-            cells.append(Cell(number, column, span, 1, ((line[0], "b"),)))
+            rows.append((*[""] * column, row[0], *[""] * (span - 1)))
+            cells.append(Cell(number, column, span, 1, ((row[0], "b"),)))
     return Table(tuple(heads), tuple(rows), COLUMN_WIDTHS[len(heads)], tuple(cells))
 
 
@@ -169,7 +169,7 @@ def _is_programme(block: Block, summons: Summons) -> bool:
     if not isinstance(block, Table):
         return False
     words = words_of([block])
-    has_items = any(line.title and line.title in words for line in summons.lines)
+    has_items = any(entry.title and entry.title in words for entry in summons.lines)
     return has_items or say("convening.head_what") in block.heads
 
 

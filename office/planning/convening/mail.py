@@ -246,8 +246,8 @@ def _notice_letter(
     """Return the letter with the notice, its signed PDF if any, and the calendar invitation."""
     with job.office.connect() as connection:
         reader = queries.as_delegate(to.id if to else "")
-        papers = queries.papers_for(connection, reader, issue.session)
-    notice = notice_docx(*docx_arguments(job.settings, issue.summons, to, papers))
+        documents = queries.documents_for(connection, reader, issue.session)
+    notice = notice_docx(*docx_arguments(job.settings, issue.summons, to, documents))
     enclosed = (
         *(_signed_enclosures(job, issue) or ()),
         Enclosure(FILE_NAME, MEDIA_TYPES["docx"], notice),

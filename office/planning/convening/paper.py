@@ -22,7 +22,7 @@ from office.planning.convening.placeholders import (
     format_placeholder,
     values_of,
 )
-from office.planning.convening.queries import Papers
+from office.planning.convening.queries import VersionsByItem
 from office.planning.convening.rules import Event, Summons, Wording
 from office.sessions.documents.tables import VersionDetails
 from office.sessions.members.rules import Delegate
@@ -43,10 +43,10 @@ def usual_text(language: str) -> list[str]:
 
 
 def docx_arguments(
-    settings: Settings, summons: Summons, to: Delegate | None, papers: Papers
+    settings: Settings, summons: Summons, to: Delegate | None, documents: VersionsByItem
 ) -> tuple[bytes | Wording, str, dict[str, str], list[Sequence[str]], str]:
     language = settings.language
-    rows = agenda_rows(language, summons, papers)
+    rows = agenda_rows(language, summons, documents)
     return (
         _template_of(settings, summons),
         language,
@@ -84,14 +84,14 @@ def notice_docx(
 
 
 def make_copies(
-    settings: Settings, summons: Summons, recipients: Sequence[tuple[Delegate, Papers]]
+    settings: Settings, summons: Summons, recipients: Sequence[tuple[Delegate, VersionsByItem]]
 ) -> bytes:
     """Return one DOCX with each recipient's own notice."""
     language = settings.language
     template = _template_of(settings, summons)
     copies = [
-        (values_of(summons, language, to), agenda_rows(language, summons, papers))
-        for to, papers in recipients
+        (values_of(summons, language, to), agenda_rows(language, summons, documents))
+        for to, documents in recipients
     ]
     return make_file(_copies_docx, template, language, copies, summons.mark)
 
@@ -142,16 +142,19 @@ def usual_template(language: str, wording: Wording | None = None) -> bytes:
     return official_docx(template)
 
 
-def agenda_rows(language: str, summons: Summons, papers: Papers) -> list[Sequence[str]]:
+def agenda_rows(language: str, summons: Summons, documents: VersionsByItem) -> list[Sequence[str]]:
     """Return the programme's heads and rows, without a column that no item fills."""
-    rows = full_rows(language, summons, papers, event_heading)
+    rows = full_rows(language, summons, documents, event_heading)
     items = [row for row in rows[1:] if row[1:]]
     kept = [column for column in range(3) if column == 1 or any(row[column] for row in items)]
     return [[row[column] for column in kept] if row[1:] else row for row in rows]
 
 
 def full_rows(
-    language: str, summons: Summons, papers: Papers, heading: Callable[[str, Event | None], str]
+    language: str,
+    summons: Summons,
+    documents: VersionsByItem,
+    heading: Callable[[str, Event | None], str],
 ) -> list[Sequence[str]]:
     """Return the programme's column heads, and each item's number, title and presenter.
 
@@ -161,19 +164,23 @@ def full_rows(
     rows: list[Sequence[str]] = [
         [t(f"convening.head_{value}") for value in ("item", "what", "who")]
     ]
-    for event, lines in summons.by_event():
+    for event, entries in summons.by_event():
         rows.append([heading(language, event)])
-        for line in lines:
-            what = _title_with_papers(line.title, papers.get(line.item, ()))
+        for entry in entries:
+            what = _title_with_documents(entry.title, documents.get(entry.item, ()))
             rows.append(
-                [str(line.number), t("convening.secret") if line.secret else what, line.presenter]
+                [
+                    str(entry.number),
+                    t("convening.secret") if entry.secret else what,
+                    entry.presenter,
+                ]
             )
-    if general := papers.get(""):
-        rows.append(["", _title_with_papers(t("convening.general"), general), ""])
+    if general := documents.get(""):
+        rows.append(["", _title_with_documents(t("convening.general"), general), ""])
     return rows
 
 
-def _title_with_papers(title: str, papers: Iterable[VersionDetails]) -> str:
+def _title_with_documents(title: str, documents: Iterable[VersionDetails]) -> str:
     """Return an item's title, followed by a line for each of its documents."""
-    named = (filter(None, (paper.document_number, paper.title)) for paper in papers)
+    named = (filter(None, (version.document_number, version.title)) for version in documents)
     return "\n".join([title, *(f"- {' · '.join(parts)}" for parts in named)])

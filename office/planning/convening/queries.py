@@ -25,8 +25,8 @@ from office.planning.convening.rules import (
     Details,
     Event,
     Summons,
+    agenda_entries,
     events_of,
-    lines_of,
     opening_of,
     signer_fields,
 )
@@ -49,7 +49,7 @@ from office.text.official.texts import place_of
 
 SUBJECT = "convening:"  # with the session's number, in the outgoing register
 CARRIED_OVER = ("place", "signer_post", "signer")
-Papers = dict[str, list[VersionDetails]]  # versions by item
+VersionsByItem = dict[str, list[VersionDetails]]
 
 
 class NoticeSettings(Struct, frozen=True, kw_only=True):
@@ -102,7 +102,7 @@ def on_paper(connection: Connection, session: int) -> set[str]:
 
 def agenda_of(connection: Connection, session: int, meeting: Meeting) -> tuple[AgendaLine, ...]:
     """Return a session's agenda with its secret items masked."""
-    return lines_of(meeting, on_paper(connection, session))
+    return agenda_entries(meeting, on_paper(connection, session))
 
 
 def _find_details(connection: Connection, session: int) -> StoredDetails | None:
@@ -219,15 +219,15 @@ def as_delegate(person: str) -> Reader:
     return Reader(person=person, roles=frozenset({Role.DELEGATE}))
 
 
-def papers_for(
+def documents_for(
     connection: Connection, reader: Reader, session: int, *conditions: ColumnElement[bool]
-) -> Papers:
+) -> VersionsByItem:
     """Return the newest version of each document issued to a reader, in its dossier's order."""
     issued = select_versions(readable(reader) & (documents.c.session == session)).where(*conditions)
     rows = fetch_all(
         connection, VersionDetails, issued.order_by(versions.c.document, versions.c.number)
     )
-    result: Papers = {}
+    result: VersionsByItem = {}
     newest = {version.document: version for version in rows}
     for version in sorted(
         newest.values(), key=lambda version: list(Kind).index(Kind(version.kind))
@@ -236,10 +236,10 @@ def papers_for(
     return result
 
 
-def papers_for_all(connection: Connection, session: int, meeting: Meeting) -> Papers:
+def documents_for_all(connection: Connection, session: int, meeting: Meeting) -> VersionsByItem:
     """Return what every delegate can open, for the notice that names none of them."""
     keeper = Reader(person="", roles=KEEPERS)
-    issued = papers_for(connection, keeper, session, ~is_stored_as_closed())
+    issued = documents_for(connection, keeper, session, ~is_stored_as_closed())
     named = recipients_by_document(connection, chain.from_iterable(issued.values()))
     return {
         item: [

@@ -1,5 +1,4 @@
-"""The content of a convening notice, the masking of its secret items, and their documents' state.
-"""
+"""A convening notice's content, the masking of its secret items, and their documents' state."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -96,15 +95,15 @@ class Summons(Struct, frozen=True, kw_only=True):
 
         If that hides anything new, the clerk's wording is dropped too, since it may name them.
         """
-        lines = _masked(self.lines, secret)
-        return self if lines == self.lines else replace(self, lines=lines, wording=None)
+        entries = _masked(self.lines, secret)
+        return self if entries == self.lines else replace(self, lines=entries, wording=None)
 
     def by_event(self) -> list[tuple[Event | None, list[AgendaLine]]]:
         """Return each sitting with its items, and last those of no dated sitting."""
         dated = {event.id for event in self.events}
-        rest = [line for line in self.lines if line.sitting not in dated]
+        rest = [entry for entry in self.lines if entry.sitting not in dated]
         sittings = [
-            (event, [line for line in self.lines if line.sitting == event.id])
+            (event, [entry for entry in self.lines if entry.sitting == event.id])
             for event in self.events
         ]
         return [*sittings, (None, rest)] if rest else [*sittings]
@@ -126,11 +125,11 @@ def post_of(title: str) -> str:
     return "Phó Chủ tịch" if re.search(r"(?i)phó chủ tịch|\bPCT\b", title) else ""
 
 
-def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:
+def agenda_entries(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:
     """Return the agenda for use outside the hall: no dropped items, and secret ones masked."""
     known = without_any_closed_period(meeting).items
     unnamed = (key for key, item in known.items() if item.title == UNNAMED)
-    lines = (
+    entries = (
         AgendaLine(
             item=item.id,
             number=number,
@@ -142,7 +141,7 @@ def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...
         for number, item in enumerate((known[key] for key in meeting.agenda), 1)
         if item.stage is not ItemStage.DROPPED
     )
-    return _masked(lines, (*on_paper, *unnamed, *heard_now(meeting)))
+    return _masked(entries, (*on_paper, *unnamed, *heard_now(meeting)))
 
 
 def events_of(meeting: Meeting) -> tuple[Event, ...]:
@@ -170,7 +169,7 @@ def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
 
 
 def readiness(
-    line: AgendaLine,
+    entry: AgendaLine,
     issued: int,
     total: int,
     days_late: int | None,
@@ -184,7 +183,7 @@ def readiness(
     `partial` that one reached only some delegates. `days_late` is None once the session has begun:
     from then on the dossiers report what is missing.
     """
-    if line.secret:
+    if entry.secret:
         return "secret"
     if partial:
         return "partial"
@@ -195,12 +194,12 @@ def readiness(
     return "unissued" if issued < total else "missing"
 
 
-def _masked(lines: Iterable[AgendaLine], secret: Iterable[str | None]) -> tuple[AgendaLine, ...]:
+def _masked(entries: Iterable[AgendaLine], secret: Iterable[str | None]) -> tuple[AgendaLine, ...]:
     """Leave only number and sitting of each secret item, and of its parts."""
     hidden = set(secret) - {None}
     return tuple(
-        AgendaLine(item=line.item, number=line.number, sitting=line.sitting, secret=True)
-        if hidden & {line.item, line.parent}
-        else line
-        for line in lines
+        AgendaLine(item=entry.item, number=entry.number, sitting=entry.sitting, secret=True)
+        if hidden & {entry.item, entry.parent}
+        else entry
+        for entry in entries
     )

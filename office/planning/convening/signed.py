@@ -20,5 +20,5 @@ def signed_file(connection: Connection, issue: SentNotice) -> str | None:
     if edition is None or edition.state != State.ISSUED or paper.withheld or paper.outdated:
         return None
     # An earlier release's words cannot be compared, so they may name what is hidden by now.
-    hides = any(line.secret for line in issue.summons.lines)
+    hides = any(entry.secret for entry in issue.summons.lines)
     return None if hides and paper.stored.submitted_facts != paper.facts else edition.pdf

@@ -49,7 +49,7 @@ BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class ItemStatus(NamedTuple):
-    line: AgendaLine
+    entry: AgendaLine
     day: date | None
     issued: int
     total: int
@@ -180,13 +180,13 @@ def _details_form(
 def preview(request: PageRequest) -> Response:
     context = get_session(request)
     summons = _require_draft(request.db, request, context)
-    papers = queries.papers_for_all(request.db, context.number, context.meeting)
+    documents = queries.documents_for_all(request.db, context.number, context.meeting)
     return render(
         request,
         "convening/preview.html",
         200,
         held=context,
-        **notice_context(request, summons, papers),
+        **notice_context(request, summons, documents),
     )
 
 
@@ -198,13 +198,13 @@ def as_file(request: PageRequest) -> Response:
         BLANK_DELEGATE,
     )
     summons = _require_draft(request.db, request, context)
-    papers = (
-        queries.papers_for_all(request.db, context.number, context.meeting)
+    documents = (
+        queries.documents_for_all(request.db, context.number, context.meeting)
         if to is BLANK_DELEGATE
-        else queries.papers_for(request.db, queries.as_delegate(person), context.number)
+        else queries.documents_for(request.db, queries.as_delegate(person), context.number)
     )
     result = make_file(
-        notice_docx, *docx_arguments(request.site.auth.settings, summons, to, papers)
+        notice_docx, *docx_arguments(request.site.auth.settings, summons, to, documents)
     )
     return download(request, result, FILE_NAME)
 
@@ -219,7 +219,7 @@ def copies(request: PageRequest) -> Response:
     recipients = [
         (
             delegate,
-            queries.papers_for(request.db, queries.as_delegate(delegate.id), context.number),
+            queries.documents_for(request.db, queries.as_delegate(delegate.id), context.number),
         )
         for delegate in roster
         if "all" in request.query
@@ -245,11 +245,11 @@ def _delivery(
 
 
 def notice_context(
-    request: PageRequest, summons: Summons, papers: queries.Papers
+    request: PageRequest, summons: Summons, documents: queries.VersionsByItem
 ) -> dict[str, object]:
     language = request.user.language
     facts, heading = values_of(summons, language, None), partial(event_heading, language)
-    return {"summons": summons, "papers": papers, "said": facts, "heading_of": heading}
+    return {"summons": summons, "documents": documents, "said": facts, "heading_of": heading}
 
 
 def draft(connection: Connection, request: PageRequest, context: SessionContext) -> Summons | None:
@@ -311,11 +311,11 @@ def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) ->
     """Return the state of each item's documents. `late` is the days since they were due."""
     by_item = {folder.id: folder for folder in folders}
     days, statuses = {event.id: event.day for event in summons.events}, []
-    for line in summons.lines:
-        folder = by_item[line.item]
-        living = [paper for paper in folder.papers if paper.is_living]
+    for entry in summons.lines:
+        folder = by_item[entry.item]
+        living = [document for document in folder.papers if document.is_living]
         counts = sum(paper.is_sent for paper in living), len(living)
         lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
-        state = readiness(line, *counts, late, lacks=lacks, partial=is_partial)
-        statuses.append(ItemStatus(line, days.get(line.sitting), *counts, state, late))
+        state = readiness(entry, *counts, late, lacks=lacks, partial=is_partial)
+        statuses.append(ItemStatus(entry, days.get(entry.sitting), *counts, state, late))
     return statuses

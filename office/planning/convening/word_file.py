@@ -179,20 +179,20 @@ def _paragraphs(document: Document) -> Iterator[Element]:
     return (paragraph for part in _parts(document) for paragraph in part.iter(qn("w:p")))
 
 
-def _pieces(paragraph: Element, *more: str) -> list[Element]:
+def _fragments(paragraph: Element, *more: str) -> list[Element]:
     """Return a paragraph's own bits of text; a text box within it has paragraphs of its own."""
     inside = paragraph.iter(qn("w:t"), *more)
     return [entry for entry in inside if next(entry.iterancestors(qn("w:p"))) is paragraph]
 
 
 def _text_of(paragraph: Element) -> str:
-    return "".join(piece.text or "" for piece in _pieces(paragraph))
+    return "".join(fragment.text or "" for fragment in _fragments(paragraph))
 
 
 def _visible_text(paragraph: Element) -> str:
     """Return the text with its line breaks and tabs."""
     return "".join(
-        GAPS.get(piece.tag, piece.text or "") for piece in _pieces(paragraph, *GAPS)
+        GAPS.get(fragment.tag, fragment.text or "") for fragment in _fragments(paragraph, *GAPS)
     ).strip()
 
 
@@ -221,23 +221,23 @@ def _fill(paragraph: Element, values: Mapping[str, str]) -> None:
 
     Word splits text into runs anywhere, so a value goes into the run where its placeholder begins.
     """
-    pieces = _pieces(paragraph)
+    fragments = _fragments(paragraph)
     text = _text_of(paragraph)
     letters = fill(text, values)
-    starts = [0, *accumulate(len(piece.text or "") for piece in pieces)]
-    for piece, start, end in zip(pieces, starts, starts[1:], strict=False):
+    starts = [0, *accumulate(len(fragment.text or "") for fragment in fragments)]
+    for fragment, start, end in zip(fragments, starts, starts[1:], strict=False):
         if (new := "".join(letters[start:end])) != text[start:end]:
-            _write(piece, new)
+            _write(fragment, new)
 
 
-def _write(piece: Element, text: str) -> None:
+def _write(fragment: Element, text: str) -> None:
     """Set the text of a `w:t` element, and turn its newlines into line breaks."""
-    *earlier, piece.text = clean_for_print(text).split("\n")
-    piece.set(qn("xml:space"), "preserve")
+    *earlier, fragment.text = clean_for_print(text).split("\n")
+    fragment.set(qn("xml:space"), "preserve")
     for line in earlier:
-        piece.addprevious(before := OxmlElement("w:t", {qn("xml:space"): "preserve"}))
+        fragment.addprevious(before := OxmlElement("w:t", {qn("xml:space"): "preserve"}))
         before.text = line
-        piece.addprevious(OxmlElement("w:br"))
+        fragment.addprevious(OxmlElement("w:br"))
 
 
 def _table(document: Document, rows: Sequence[Sequence[str]]) -> Element:

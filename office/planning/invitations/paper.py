@@ -57,32 +57,32 @@ def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
     """Yield the invitation's text. The titles of the `secret` items are left out."""
     host = host_of(meeting)
     draft = draft_of(meeting)
-    yield _line("invites", body=host.bodies[0].name)
+    yield _paragraph("invites", body=host.bodies[0].name)
     for body in host.bodies:
-        yield _line("members", body=body.name)
+        yield _paragraph("members", body=body.name)
     for guest in draft.guests:
         if not guest.represents:
             name = ", ".join(filter(None, (guest.name, guest.title)))
             if guest.name.lower().startswith(FORMS_OF_ADDRESS):
-                yield _line("guest", name=name)
+                yield _paragraph("guest", name=name)
             else:
-                yield _line(f"guest_{meeting.people[guest.person].sex or 'plain'}", name=name)
-    yield _line("attend", name=draft.name)
+                yield _paragraph(f"guest_{meeting.people[guest.person].sex or 'plain'}", name=name)
+    yield _paragraph("attend", name=draft.name)
     chair = meeting.people[draft.chair]
-    yield _line("chair", name=", ".join(filter(None, (chair.name, chair.title))))
+    yield _paragraph("chair", name=", ".join(filter(None, (chair.name, chair.title))))
     yield _time(draft.starts)
-    yield _line("place", place=format_place("vi", draft.venue, draft.online))
+    yield _paragraph("place", place=format_place("vi", draft.venue, draft.online))
     if agenda := agenda_items(without_any_closed_period(meeting)):
         yield Paragraph(text("vi", "invitations.paper_agenda"), Style.HEADING)
     for number, item in enumerate(agenda, 1):
         title = text("vi", "invitations.secret_item") if item.id in secret else item.title
         yield Paragraph(f"{number}. {title}")
-    yield _line("closing")
+    yield _paragraph("closing")
 
 
 def _time(starts: datetime) -> Paragraph:
     weekday = text("vi", f"dates.weekday_{starts.isoweekday()}")
-    return _line(
+    return _paragraph(
         "time",
         hour=f"{starts:%H}",
         minute=f"{starts:%M}",
@@ -91,6 +91,6 @@ def _time(starts: datetime) -> Paragraph:
     )
 
 
-def _line(key: str, **values: str) -> Paragraph:
+def _paragraph(key: str, **values: str) -> Paragraph:
     """Return the paragraph that the catalogue has under `invitations.paper_<key>`."""
     return Paragraph(text("vi", f"invitations.paper_{key}", **values))

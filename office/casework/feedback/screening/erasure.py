@@ -198,11 +198,22 @@ def _close(tx: Change, case_id: int, reason: Reason, message: str) -> None:
     """Reject a case and remove its lead. The reporter reads `message` in their own language."""
     language = tx.connection.scalar(select(reporters.c.language).filter_by(feedback=case_id))
     remark = text(language if language in LANGUAGES else LANGUAGES[0], message)
-    ended = {"state": State.REJECTED, "reason": reason, "remark": remark, "public": False}
-    no_lead = {"body": "", "unit": None, "person": "", "urgent": False}
     notifications.tell_to_stop(tx, store.get_case(tx.connection, case_id))
     store.take_step(
-        tx, case_id, Step.REJECTED, remark, **ended, **no_lead, stopped_on=None, asked_due=None
+        tx,
+        case_id,
+        Step.REJECTED,
+        remark,
+        state=State.REJECTED,
+        reason=reason,
+        remark=remark,
+        public=False,
+        body="",
+        unit=None,
+        person="",
+        urgent=False,
+        stopped_on=None,
+        asked_due=None,
     )
 
 

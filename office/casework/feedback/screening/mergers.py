@@ -23,7 +23,7 @@ def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     step = {"step": Step.UNIT_MERGED, "text": f"{old.name} → {heir.name}", "body": heir.name}
     for case in map(FeedbackCase.from_row, led):
         person = case.person if case.person in people else ""
-        store.amend(tx, case.id, **named, unit=heir.id, person=person)
+        store.amend(tx, case.id, body=heir.name, unit=heir.id, person=person)
         tx.insert(steps, feedback=case.id, at=tx.now, actor=tx.by.actor, **step)
         old_answers = answers.c.feedback == case.id, answers.c.unit == old.id
         reassign_rows(tx, answers, named, *old_answers, unreviewed)

@@ -102,7 +102,9 @@ def _decide(request: PageRequest, tx: Change) -> str | None:
     if not form.accepted():
         return None
     if "save" in request.form:
-        store.amend(tx, case.id, **form.columns(case) | {"public": False})
+        columns = form.columns(case)
+        columns["public"] = False
+        store.amend(tx, case.id, **columns)
         dispatch.set_urgent(tx, case.id, urgent=form.urgent.data == "yes")
         way = action_views.skip_query(*action_views.skipped(request))
         return f"{PATH}/{case.id}/screen?{way}&saved={form.lead.unit or 0}"

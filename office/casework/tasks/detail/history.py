@@ -54,11 +54,15 @@ def task_history(
     """Yield the entries of a task's history, the latest first."""
     for _, group in groupby(revisions_of(connection, task), lambda revision: revision.change):
         revisions = list(group)
-        lines = [line for revision in revisions for line in _lines(revision, names, language)]
+        changed = [
+            difference
+            for revision in revisions
+            for difference in _changed_values(revision, names, language)
+        ]
         verbs = dict.fromkeys(filter(None, map(_history_verb, reversed(revisions))))
         when, who = format_timestamp(revisions[0].at), revisions[0].actor
-        for at, verb in enumerate(verbs or (["changed"] if lines else [])):
-            yield HistoryEntry(when, names.get(who, who), verb, [] if at else lines)
+        for at, verb in enumerate(verbs or (["changed"] if changed else [])):
+            yield HistoryEntry(when, names.get(who, who), verb, [] if at else changed)
 
 
 def _state(revision: Revision) -> object:
@@ -82,7 +86,7 @@ def _history_verb(revision: Revision) -> str:
     return f"{_NOUNS[revision.table]}_{_state(revision)}" if is_shown else ""
 
 
-def _lines(
+def _changed_values(
     revision: Revision, names: Mapping[str, str], language: str
 ) -> Iterator[tuple[str, str, str]]:
     """Yield the label, the old value and the new value of each thing that a revision changed."""

@@ -36,7 +36,7 @@ class Stretch(NamedTuple):
     late: bool  # it lies after the deadline
 
 
-def life_line(task: Task, asked: date | None, today: date) -> list[Stretch]:
+def timeline(task: Task, asked: date | None, today: date) -> list[Stretch]:
     """Return a task's timeline. `asked` is the deadline of a request that awaits its decision."""
     stops = sorted(_stops(task, asked, today), key=lambda entry: entry[1])
     # A task that is entered late may be due before the day on which it was given.

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from msgspec import structs
 from sqlalchemy import Connection, Table, select
 
 from hub.auth import accounts
@@ -263,7 +264,7 @@ def _update_form(connection: Connection, request: PageRequest, target: DecisionT
     """Return the form with the terms that are proposed after the task's source has changed."""
     state = Sources(connection, request.today).get(target.task.subject)
     terms = review_operations.propose(connection, target.task, state)
-    form = UpdateForm(request.user.language, request.form or None, terms)
+    form = UpdateForm(request.user.language, request.form or None, structs.asdict(terms))
     form.directory = Directory(connection)
     form.today = request.today
     return form
@@ -291,7 +292,7 @@ def _update(tx: Change, target: DecisionTarget, data: FormData) -> None:
     if state.ended:
         raise UserError("review.nothing_to_follow")
     terms = review_operations.propose(tx.connection, target.task, state)
-    review_operations.update(tx, target.task, state, terms | data)
+    review_operations.update(tx, target.task, state, structs.replace(terms, **data))
 
 
 def _set_helpers(tx: Change, task: int, raw_value: str, former: list[str]) -> None:

@@ -101,7 +101,7 @@ def _decisions(request: PageRequest, task: Task) -> dict[str, Any]:
     """Return the page's values for the task's reports and its requests for more time.
 
     They include which of these await the user's decision, the decisions `offered` on an open
-    request, and the task's timeline (`line`).
+    request, and the task's timeline.
     """
     sent = select(reports).filter_by(task=task.id).where(reports.c.state != ReportState.DRAFT)
     query = select(extensions).filter_by(task=task.id).order_by(extensions.c.id.desc())
@@ -128,7 +128,7 @@ def _decisions(request: PageRequest, task: Task) -> dict[str, Any]:
         "decides": decides,
         "waiting": waiting,
         "first": rules.comes_first(waiting, task.body, extension=bool(offered)),
-        "line": rules.life_line(task, undecided.asked_due if undecided else None, request.today),
+        "timeline": rules.timeline(task, undecided.asked_due if undecided else None, request.today),
     }
 
 

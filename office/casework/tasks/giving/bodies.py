@@ -1,5 +1,4 @@
-"""Finds in a Vietnamese sentence the body that is told to do something, and those that co-operate.
-"""
+"""Finds in a Vietnamese sentence the body that is told to act, and those that co-operate."""
 
 import re
 from datetime import date

@@ -33,7 +33,7 @@ def check_body_exists(field: Field, raw_value: str, directory: Directory, today:
     return str(result["body"])
 
 
-class LineForm(Form):
+class RowForm(Form):
     """One task that is about to be given.
 
     `piece` chooses the part of the source's text that it comes from, `lead` is the body that will

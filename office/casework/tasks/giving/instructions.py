@@ -6,7 +6,7 @@ from starlette.responses import Response
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.casework.tasks.giving.forms import InstructionForm
-from office.casework.tasks.giving.operations import save_line
+from office.casework.tasks.giving.operations import save_row
 from office.casework.tasks.giving.queries import NEW, address_of
 from office.casework.tasks.giving.sheet import Sheet, State
 from office.casework.tasks.giving.sources import passages_of
@@ -45,7 +45,7 @@ def _form(connection: Connection, request: PageRequest, id: int) -> InstructionF
 def _save(tx: Change, request: PageRequest, id: int) -> str | None:
     """Save an instruction and return its subject, or None if the form is not valid.
 
-    Its proposed lines are saved at once, so that "Việc hôm nay" leads back to them.
+    Its proposed rows are saved at once, so that "Việc hôm nay" leads back to them.
     """
     form = _form(tx.connection, request, id)
     if not form.accepted():
@@ -53,8 +53,8 @@ def _save(tx: Change, request: PageRequest, id: int) -> str | None:
     if id:
         tx.update(instructions, id, **form.data)
     subject = f"instruction:{id or tx.insert(instructions, owner=tx.by.actor, **form.data)}"
-    for row in tx.connection.scalars(select(drafts.c.id).filter_by(subject=subject)).all():
-        tx.delete(drafts, row)
-    for line in Sheet(tx.connection, passages_of(tx.connection, subject, None), request.today).open:
-        save_line(tx, line, State.OPEN)
+    for draft in tx.connection.scalars(select(drafts.c.id).filter_by(subject=subject)).all():
+        tx.delete(drafts, draft)
+    for row in Sheet(tx.connection, passages_of(tx.connection, subject, None), request.today).open:
+        save_row(tx, row, State.OPEN)
     return subject

@@ -1,5 +1,4 @@
-"""Saves proposed tasks, gives those that are ready, and undoes that. The caller checks the rights.
-"""
+"""Saves proposed tasks, gives those that are ready, and undoes that. The caller checks rights."""
 
 from collections.abc import Iterable
 
@@ -23,23 +22,23 @@ from office.papers.incoming import tables as arrivals
 from office.papers.incoming.tables import IncomingPaper
 
 
-def save_line(tx: Change, line: SheetRow, state: State, task: int | None = None) -> None:
-    values = structs.asdict(line.draft) | {"piece": line.piece, "quote": line.quote}
-    values |= {"subject": line.passage.origin.subject, "owner": tx.by.actor}
-    if line.row:
-        tx.update(drafts, line.row, **values, state=state, task=task)
+def save_row(tx: Change, row: SheetRow, state: State, task: int | None = None) -> None:
+    values = structs.asdict(row.draft) | {"piece": row.fragment, "quote": row.quote}
+    values |= {"subject": row.passage.origin.subject, "owner": tx.by.actor}
+    if row.saved_id:
+        tx.update(drafts, row.saved_id, **values, state=state, task=task)
     else:
-        tx.insert(drafts, **values, key=line.key, state=state, task=task)
+        tx.insert(drafts, **values, key=row.key, state=state, task=task)
 
 
 def give_ready(tx: Change, sheet: Sheet) -> int:
-    """Give the lines that have a body and a deadline, save the others, and return how many went."""
-    going = {line.key for line in sheet.ready}
-    for line in sheet.open:
-        if line.key in going:
-            save_line(tx, line, State.GIVEN, _give(tx, line, sheet.proposer.bodies.directory))
-        elif not line.row:
-            save_line(tx, line, State.OPEN)
+    """Give the rows that have a body and a deadline, save the others, and return how many went."""
+    going = {row.key for row in sheet.ready}
+    for row in sheet.open:
+        if row.key in going:
+            save_row(tx, row, State.GIVEN, _give(tx, row, sheet.proposer.bodies.directory))
+        elif not row.saved_id:
+            save_row(tx, row, State.OPEN)
     if going and sheet.passages[0].origin.source == Source.DOCUMENT:
         _note_in_register(tx, sheet)
     return len(going)
@@ -68,19 +67,17 @@ def bodies_in(raw_value: str) -> list[str]:
     return [name for value in raw_value.split(";") if (name := value.strip())]
 
 
-def _give(tx: Change, line: SheetRow, directory: Directory) -> int:
-    """Give a line as a task, and return the task's id.
+def _give(tx: Change, row: SheetRow, directory: Directory) -> int:
+    """Give a row as a task, and return the task's id.
 
     If its deadline has passed, the task is being entered late, and dates from its source.
     """
-    values, today = structs.asdict(line.draft), localtime(tx.now).date()
-    values["lead"] = Body(**directory.body(line.draft.lead))
-    values["helping"] = tuple(
-        Body(**directory.body(body)) for body in bodies_in(line.draft.helping)
-    )
+    values, today = structs.asdict(row.draft), localtime(tx.now).date()
+    values["lead"] = Body(**directory.body(row.draft.lead))
+    values["helping"] = tuple(Body(**directory.body(body)) for body in bodies_in(row.draft.helping))
     if values["due"] < today:
-        values["given_on"] = min(line.passage.day or today, values["due"])
-    return give(tx, structs.replace(line.passage.origin, quote=line.quote), NewTask(**values))
+        values["given_on"] = min(row.passage.day or today, values["due"])
+    return give(tx, structs.replace(row.passage.origin, quote=row.quote), NewTask(**values))
 
 
 def _note_in_register(tx: Change, sheet: Sheet) -> None:
@@ -88,7 +85,7 @@ def _note_in_register(tx: Change, sheet: Sheet) -> None:
     paper_id = Subject.parse(sheet.passages[0].origin.subject).id
     paper = get_or_404(tx.connection, IncomingPaper, paper_id)
     if paper.state == arrivals.State.NEW:
-        handler = ", ".join(dict.fromkeys(line.draft.lead for line in sheet.ready))
-        due = max(line.draft.due for line in sheet.ready if line.draft.due)
+        handler = ", ".join(dict.fromkeys(row.draft.lead for row in sheet.ready))
+        due = max(row.draft.due for row in sheet.ready if row.draft.due)
         order = {"handler": handler, "due": due, "passed_on": localtime(tx.now).date()}
         book.amend(tx, paper, state=arrivals.State.ASSIGNED, **order)

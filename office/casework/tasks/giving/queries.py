@@ -33,7 +33,7 @@ SUBJECT_WORKSPACE = Hook[Callable[[Connection, str], str]]()
 
 
 class Part(NamedTuple):
-    """The tasks of one subject, and the number of its lines that are `held` back.
+    """The tasks of one subject, and the number of its rows that are `held` back.
 
     `address` is the page that gives more. It is empty if this user can give none for the subject.
     """
@@ -104,7 +104,7 @@ def parts_of(
 
 @cached_sql
 def _drafts_by_subject(person: str) -> Select[str, int, str]:
-    """Select each subject in which a person has lines held back, their count and a title."""
+    """Select each subject in which a person has rows held back, their count and a title."""
     query = select(drafts.c.subject, func.count(), func.min(drafts.c.title))
     query = query.where(open_drafts_of(person)).group_by(drafts.c.subject)
     return query.order_by(func.min(drafts.c.id))

@@ -12,7 +12,7 @@ from office.kit.changes import Change
 
 def follow_rejoined(tx: Change, part: int, original: Petition) -> None:
     """Make the original the source of the tasks that were given from a part."""
-    source = {
+    source: store.TaskColumns = {
         "subject": f"petition:{original.id}",
         "source_title": text("vi", "giving.of_petition", code=original.code),
         "source_path": f"{PATH}/{original.id}",

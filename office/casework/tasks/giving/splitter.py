@@ -1,4 +1,4 @@
-"""Cuts a text into the pieces that may each become a task. No word is lost or changed."""
+"""Cuts a text into the fragments that may each become a task. No word is lost or changed."""
 
 import re
 from typing import NamedTuple
@@ -32,13 +32,13 @@ _LEVELS = (r"Điều", r"[IVX]+\W", r"\d+\s?[.)/-]$", r"\d", r"\w", r".", r"")
 
 class Paragraph(NamedTuple):
     marker: str  # "Điều 2.", "1.", "a)", a dash
-    pieces: list[str]
+    fragments: list[str]
     level: int  # the lower, the more it stands over
     heading: bool  # it only introduces what follows
 
 
 def cut(text: str, *, single: bool = False) -> list[Paragraph]:
-    """Split a text into paragraphs and their pieces. With `single`, all of it is one piece."""
+    """Split a text into paragraphs and their fragments. With `single`, it is one fragment."""
     if single:
         return [Paragraph("", [tidy(text)], 0, heading=False)]
     lines = [_marked(line) for line in map(tidy, text.splitlines()) if line]
@@ -50,7 +50,7 @@ def cut(text: str, *, single: bool = False) -> list[Paragraph]:
         follows = levels[at + 1] if at + 1 < len(lines) else -1
         heading = _is_heading(words, over=follows > levels[at], last=follows < 0)
         paragraphs.append(
-            Paragraph(marker, [words] if heading else _pieces(words), levels[at], heading)
+            Paragraph(marker, [words] if heading else _fragments(words), levels[at], heading)
         )
     return paragraphs
 
@@ -82,7 +82,7 @@ def _is_heading(words: str, *, over: bool, last: bool) -> bool:
     return not last and (words.isupper() or words[-1] == ":" or (over and words[-1] not in ".;"))
 
 
-def _pieces(words: str) -> list[str]:
+def _fragments(words: str) -> list[str]:
     """Split a paragraph before each sentence or clause that asks for work of its own."""
     if search_words("^trên đây", words):  # it may go on to ask that all above be done
         return [words]

@@ -33,7 +33,7 @@ class TaskDraft(Struct, frozen=True, kw_only=True):
 
 
 class Proposal(NamedTuple):
-    """The task that is proposed for a piece of text. Unless `is_work`, it is left out at first."""
+    """The task that is proposed for a fragment. Unless `is_work`, it is left out at first."""
 
     quote: str
     draft: TaskDraft
@@ -41,7 +41,7 @@ class Proposal(NamedTuple):
 
 
 class Inherited(NamedTuple):
-    """The lead and deadline that a heading or an earlier piece passes on to later words."""
+    """The lead and deadline that a heading or an earlier fragment passes on to later words."""
 
     level: int = -1
     lead: str = ""
@@ -56,7 +56,7 @@ class Proposer:
         self._deadlines = load_deadlines(connection)
 
     def read(self, passage: Passage) -> Iterator[tuple[Paragraph, list[Proposal]]]:
-        """Yield each paragraph of a passage with the proposals for its pieces."""
+        """Yield each paragraph of a passage with the proposals for its fragments."""
         headings = [Inherited()]
         for paragraph in cut(passage.text, single=passage.single):
             if paragraph.marker:
@@ -66,14 +66,14 @@ class Proposer:
                 yield paragraph, []
                 continue
             inherited, proposals = headings[-1], []
-            for piece in paragraph.pieces:
-                proposals.append(self._propose(passage, piece, inherited))
+            for fragment in paragraph.fragments:
+                proposals.append(self._propose(passage, fragment, inherited))
                 inherited = inherited._replace(lead=proposals[-1].draft.lead)
             yield paragraph, proposals
 
     def _heading(self, passage: Passage, paragraph: Paragraph, inherited: Inherited) -> Inherited:
         """Return what a heading passes on to the paragraphs below it."""
-        words = paragraph.pieces[0]
+        words = paragraph.fragments[0]
         if words.startswith("|"):
             return inherited
         phrase_matches = self.bodies.named_in(words)
@@ -93,16 +93,16 @@ class Proposer:
         deadline = deadline_in(words, passage.day or self.today, self._deadlines.works)
         return deadline if deadline and (deadline.day or not passage.single) else None
 
-    def _propose(self, passage: Passage, piece: str, inherited: Inherited) -> Proposal:
-        """Return the task that is proposed for one piece.
+    def _propose(self, passage: Passage, fragment: str, inherited: Inherited) -> Proposal:
+        """Return the task that is proposed for one fragment.
 
-        Its lead is the body that the piece names, or else the inherited one, or else the source's
-        own. For a `single` passage the source's own comes first.
+        Its lead is the body that the fragment names, or else the inherited one, or else the
+        source's own. For a `single` passage the source's own comes first.
         """
-        charge, deadline = self.bodies.charge(piece), self._deadline(passage, piece)
+        charge, deadline = self.bodies.charge(fragment), self._deadline(passage, fragment)
         known = self.bodies.name_of(passage.lead)
         lead = (passage.single and known) or charge.lead or inherited.lead or known
-        title, amount, amount_of = _title_and_amount(passage, charge.work or piece, deadline)
+        title, amount, amount_of = _title_and_amount(passage, charge.work or fragment, deadline)
         helping = dict.fromkeys([*charge.helping, *map(self.bodies.name_of, passage.helping)])
         due, basis = self._due(passage, deadline or inherited.deadline)
         draft = TaskDraft(
@@ -116,7 +116,7 @@ class Proposer:
             due=due,
             due_basis=basis,
         )
-        return Proposal(piece, draft, _is_work(passage, piece, bool(lead or deadline)))
+        return Proposal(fragment, draft, _is_work(passage, fragment, bool(lead or deadline)))
 
     def _due(self, passage: Passage, deadline: Deadline | None) -> tuple[date | None, str]:
         """Return a proposal's deadline and the words that explain it.
@@ -158,13 +158,13 @@ def _title_and_amount(
     return title or work, *amount_in(title)
 
 
-def _is_work(passage: Passage, piece: str, charged: bool) -> bool:
-    """Return whether a piece asks for work. `charged` says that it has a lead or a deadline.
+def _is_work(passage: Passage, fragment: str, charged: bool) -> bool:
+    """Return whether a fragment asks for work. `charged` says that it has a lead or a deadline.
 
     Much of a resolution only states something, while other sources exist to ask for work.
     """
     if passage.single or passage.origin.source == Source.PROMISE:
         return True
-    if passage.origin.source == Source.RESOLUTION and not (charged or asks_for_work(piece)):
+    if passage.origin.source == Source.RESOLUTION and not (charged or asks_for_work(fragment)):
         return False
-    return not only_states(piece)
+    return not only_states(fragment)

@@ -13,7 +13,7 @@ from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 
-# A line that somebody has changed, held back, left out or given. The others are proposed anew.
+# A row that somebody has changed, held back, left out or given. The others are proposed anew.
 drafts = Table(
     "task_draft",
     office,
@@ -30,8 +30,8 @@ drafts = Table(
 )
 
 
-class SavedLine(Record, frozen=True):
-    """A line of a sheet that somebody has changed, held back, left out or given."""
+class SavedRow(Record, frozen=True):
+    """A row of a sheet that somebody has changed, held back, left out or given."""
 
     stored_in = drafts
 

@@ -8,7 +8,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.casework.assignments.contacts import NamedLead, is_reachable, people_of_lead
 from office.casework.tasks.doing.reach import locked_out
-from office.casework.tasks.giving import instructions, line_form, operations
+from office.casework.tasks.giving import instructions, operations, row_form
 from office.casework.tasks.giving.queries import address_of, open_drafts_of
 from office.casework.tasks.giving.sheet import Sheet, State
 from office.casework.tasks.giving.sources import passages_of
@@ -27,7 +27,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         return instructions.page(request)
     sheet = _sheet(request.db, request)
     if sheet is None:
-        held = len(_held_line_ids(request.db, request))
+        held = len(_held_row_ids(request.db, request))
         return render(request, "giving/gone.html", 400, count=held, address=address_of(subject))
     values = _editor(request, sheet) | _warnings(request, sheet)
     values |= {
@@ -67,15 +67,15 @@ def undo(request: PageRequest) -> Response:
 
 
 def _apply_form(tx: Change, request: PageRequest) -> str | None:
-    """Do what the form's `act` asks: discard the saved lines, give the ready ones, or change one.
+    """Do what the form's `act` asks: discard the saved rows, give the ready ones, or change one.
 
-    Return the changed line's key, "" after an action on all lines, or None if the form is not valid
+    Return the changed row's key, "" after an action on all rows, or None if the form is not valid
     or the source is gone.
     """
     sheet, action = _sheet(tx.connection, request), request.form.get("act")
     if action == "discard":
-        for row in _held_line_ids(tx.connection, request):
-            tx.update(drafts, row, state=State.LEFT_OUT)
+        for id in _held_row_ids(tx.connection, request):
+            tx.update(drafts, id, state=State.LEFT_OUT)
         return ""
     if sheet is None:
         return None
@@ -84,20 +84,20 @@ def _apply_form(tx: Change, request: PageRequest) -> str | None:
             raise UserError("giving.changed_meanwhile")
         operations.give_ready(tx, sheet)
         return ""
-    return _change_line(tx, request, sheet)
+    return _change_row(tx, request, sheet)
 
 
-def _change_line(tx: Change, request: PageRequest, sheet: Sheet) -> str | None:
-    """Save a line, choose its lead or leave it out. Return its key, or None if it is not valid."""
-    line, action = line_form.line_of(sheet, request.query.get("line", "")), request.form.get("act")
-    if line and action == "save":
-        return line_form.save(tx, request, sheet, line)
-    if line is None or line.key == line_form.NEW or action not in ("choose", "leave"):
+def _change_row(tx: Change, request: PageRequest, sheet: Sheet) -> str | None:
+    """Save a row, choose its lead or leave it out. Return its key, or None if it is not valid."""
+    row, action = row_form.row_of(sheet, request.query.get("line", "")), request.form.get("act")
+    if row and action == "save":
+        return row_form.save(tx, request, sheet, row)
+    if row is None or row.key == row_form.NEW or action not in ("choose", "leave"):
         raise UserError("giving.changed_meanwhile")
     if action == "choose":
-        return line_form.choose_lead(tx, sheet, line, request.form.get("lead", ""))
-    operations.save_line(tx, line, State.LEFT_OUT)
-    return line.key
+        return row_form.choose_lead(tx, sheet, row, request.form.get("lead", ""))
+    operations.save_row(tx, row, State.LEFT_OUT)
+    return row.key
 
 
 def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
@@ -106,7 +106,7 @@ def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
     return Sheet(connection, passages, request.today) if passages else None
 
 
-def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
+def _held_row_ids(connection: Connection, request: PageRequest) -> list[int]:
     subject = request.query["subject"]
     query = select(drafts.c.id).where(
         open_drafts_of(request.session.person), drafts.c.subject == subject
@@ -115,9 +115,9 @@ def _held_line_ids(connection: Connection, request: PageRequest) -> list[int]:
 
 
 def _editor(request: PageRequest, sheet: Sheet) -> dict[str, object]:
-    """Return the page's values for the current line: the edited one, or the first held back."""
-    edited = line_form.line_of(sheet, request.query.get("line", ""))
-    form = line_form.form_of(request.db, request, sheet, edited) if edited else None
+    """Return the page's values for the current row: the edited one, or the first held back."""
+    edited = row_form.row_of(sheet, request.query.get("line", ""))
+    form = row_form.form_of(request.db, request, sheet, edited) if edited else None
     if form and request.form.get("act") == "save":
         form.accepted()
     current = edited or next(iter(sheet.held), None)
@@ -130,14 +130,14 @@ def _editor(request: PageRequest, sheet: Sheet) -> dict[str, object]:
 def _warnings(request: PageRequest, sheet: Sheet) -> dict[str, object]:
     """Return the page's values that say which leads are away, unreachable or cannot sign in."""
     directory, language = sheet.proposer.bodies.directory, request.user.language
-    units = {line.draft.lead: directory.body(line.draft.lead)["unit"] for line in sheet.open}
-    wanted = {(line.draft.lead, line.draft.person, line.draft.due) for line in sheet.ready}
+    units = {row.draft.lead: directory.body(row.draft.lead)["unit"] for row in sheet.open}
+    wanted = {(row.draft.lead, row.draft.person, row.draft.due) for row in sheet.ready}
     absences = {
         (lead, person, due): absence_warning(request.db, language, units[lead], person, due)
         for lead, person, due in wanted
         if due
     }
-    named = any(line.draft.person for line in sheet.open)
+    named = any(row.draft.person for row in sheet.open)
     names = accounts.names(request.site.auth) if named else {}
     unreachable = {
         (lead, person)

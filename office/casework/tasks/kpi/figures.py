@@ -34,7 +34,7 @@ Filters = dict[str, Any]
 
 
 class IndicatorRow(NamedTuple):
-    """One line of a measure: `part` of `whole` met it. `extended` of the rest got more time."""
+    """One row of a measure: `part` of `whole` met it. `extended` of the rest got more time."""
 
     label: str = ""
     part: int = 0
@@ -123,16 +123,16 @@ class Figures:
 
     def total(self, measure: str) -> IndicatorRow:
         if measure not in WORK:
-            return _sum(self.lines(measure))
+            return _sum(self.rows(measure))
         ((part, whole, extended),) = self._count(measure, self.period)
         return IndicatorRow("", part, whole, extended, self._link(measure, self.period))
 
-    def sum_of(self, measure: str, lines: list[IndicatorRow]) -> IndicatorRow:
-        """Return the total of lines that are already loaded, without asking the database again."""
+    def sum_of(self, measure: str, rows: list[IndicatorRow]) -> IndicatorRow:
+        """Return the total of rows that are already loaded, without asking the database again."""
         link = self._link(measure, self.period) if measure in WORK else None
-        return _sum(lines)._replace(link=link)
+        return _sum(rows)._replace(link=link)
 
-    def lines(self, measure: str) -> list[IndicatorRow]:
+    def rows(self, measure: str) -> list[IndicatorRow]:
         """Return the sessions in their order, or the bodies with the most misses first."""
         if measure not in WORK:
             return self._listed(measure, self.period)
@@ -144,10 +144,10 @@ class Figures:
         )
         return sorted(
             result,
-            key=lambda line: (
-                -line.missed,
-                -line.whole,
-                normalize_text(line.label),
+            key=lambda row: (
+                -row.missed,
+                -row.whole,
+                normalize_text(row.label),
             ),
         )
 
@@ -184,7 +184,7 @@ class Figures:
         return self.connection.execute(counted.group_by(*by)).all()
 
     def _link(self, measure: str, period: Period, **scope: str) -> Callable[[str], str]:
-        """Return the function that gives the address of the list behind each count of a line."""
+        """Return the function that gives the address of the list behind each count of a row."""
 
         def link(kind: str) -> str:
             work = _work(measure, self.today)
@@ -194,7 +194,7 @@ class Figures:
         return link
 
     def _listed(self, measure: str, period: Period) -> list[IndicatorRow]:
-        """Return the lines of a measure of papers or of sessions."""
+        """Return the rows of a measure of papers or of sessions."""
         if measure in OF_PAPERS:
             papers = Papers(self.connection, self.today, self.language, self._sessions)
             results = papers.of(measure, period)
@@ -212,9 +212,9 @@ class Figures:
         ]
 
 
-def _sum(lines: list[IndicatorRow]) -> IndicatorRow:
-    part, whole = sum(line.part for line in lines), sum(line.whole for line in lines)
-    return IndicatorRow("", part, whole, sum(line.extended for line in lines))
+def _sum(rows: list[IndicatorRow]) -> IndicatorRow:
+    part, whole = sum(row.part for row in rows), sum(row.whole for row in rows)
+    return IndicatorRow("", part, whole, sum(row.extended for row in rows))
 
 
 def targets_of(connection: Connection, year: int, language: str) -> dict[str, Target]:

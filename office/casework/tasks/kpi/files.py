@@ -14,7 +14,7 @@ from hub.web.requests import PageRequest
 from office.casework.petitions.report.paper import share
 from office.casework.petitions.report.workbook import Sheets, as_workbook
 from office.casework.tasks.kpi.figures import Figures, IndicatorRow, targets_of
-from office.casework.tasks.kpi.rules import EXTENSIBLE, MEASURES, Target, line_of, verdict
+from office.casework.tasks.kpi.rules import EXTENSIBLE, MEASURES, Target, row_kind, verdict
 from office.casework.tasks.kpi.views import figures_of, format_period, note_of
 from office.casework.tasks.views.conditions import visible
 from office.decisions.record.annexes.contents import Chart
@@ -60,17 +60,17 @@ def _sheets(
     sheets: Sheets = {t("kpi.summary"): ([*heads, t("kpi.how"), t("kpi.basis")], rows)}
     for measure in (value for value in MEASURES if totals[value].whole):
         more = [t("kpi.extended")] if measure in EXTENSIBLE else []
-        first = t(f"kpi.{line_of(measure)}")
+        first = t(f"kpi.{row_kind(measure)}")
         heads = [first, t(f"kpi.part_{measure}"), t(f"kpi.whole_{measure}"), t("kpi.share")]
-        lines = [*figures.lines(measure), totals[measure]._replace(label=t("kpi.sum"))]
-        cells = [[*_cells(line), *[line.extended] * len(more)] for line in lines]
+        counted = [*figures.rows(measure), totals[measure]._replace(label=t("kpi.sum"))]
+        cells = [[*_cells(row), *[row.extended] * len(more)] for row in counted]
         sheets[t(f"kpi.tab_{measure}")] = [*heads, *more], cells
     return sheets
 
 
-def _cells(line: IndicatorRow) -> list[Any]:
-    label = f"{line.label}: {line.note}" if line.note else line.label
-    return [label, line.part, line.whole, share(line.part, line.whole)]
+def _cells(row: IndicatorRow) -> list[Any]:
+    label = f"{row.label}: {row.note}" if row.note else row.label
+    return [label, row.part, row.whole, share(row.part, row.whole)]
 
 
 def _missed(request: PageRequest, figures: Figures) -> Sheets:
@@ -83,10 +83,10 @@ def _summary(
     language: str, totals: dict[str, IndicatorRow], targets: dict[str, Target]
 ) -> Iterator[list[Any]]:
     t = partial(text, language)
-    for measure, line in totals.items():
+    for measure, row in totals.items():
         percent, basis = targets[measure]
-        judged = t(f"kpi.is_{verdict(line.part, line.whole, percent)}")
-        counts = [line.part, line.whole, share(line.part, line.whole) if line.whole else ""]
+        judged = t(f"kpi.is_{verdict(row.part, row.whole, percent)}")
+        counts = [row.part, row.whole, share(row.part, row.whole) if row.whole else ""]
         target = t("kpi.at_least", percent=percent) if percent else ""
         how = t(f"kpi.how_{measure}")
         yield [t(f"kpi.name_{measure}"), *counts, target, judged, how, basis]

@@ -39,7 +39,7 @@ class DatedSession(Record, frozen=True):
     counts: dict[str, list[int]]
 
 
-class PaperLine(NamedTuple):
+class PaperRow(NamedTuple):
     day: date  # which puts it into a period
     label: str
     part: int
@@ -63,8 +63,8 @@ class Papers:
         self.connection, self.today, self.say = connection, today, partial(text, language)
         self.sessions = {session.id: session for session in sessions}
 
-    def of(self, measure: str, period: Period) -> list[PaperLine]:
-        """Return the lines of a period, the missed ones first."""
+    def of(self, measure: str, period: Period) -> list[PaperRow]:
+        """Return the rows of a period, the missed ones first."""
         count = {
             "digital": self._digital,
             "published": self._published,
@@ -75,23 +75,23 @@ class Papers:
         papers = (paper for paper in count(period) if paper.whole and first <= paper.day <= last)
         return sorted(papers, key=lambda paper: (paper.part == paper.whole, paper.day))
 
-    def _digital(self, period: Period) -> Iterator[PaperLine]:
+    def _digital(self, period: Period) -> Iterator[PaperRow]:
         """Yield each session's digitally issued documents, and those sent only on paper."""
         sent = select(documents.c.session, func.count(documents.c.id.distinct())).join(versions)
         sent = sent.where(documents.c.session.in_(self.sessions), versions.c.state == State.ISSUED)
         for id, count in self.connection.execute(
             sent.where(~_SECRET, ~of_withdrawn_business()).group_by(documents.c.session)
         ):
-            yield PaperLine(
+            yield PaperRow(
                 self.sessions[id].day, self.sessions[id].name, count, count, path=list_path(id)
             )
         for row in load_entries(self.connection, "digital", period):
-            yield PaperLine(
+            yield PaperRow(
                 row.day, row.title, 0, 1, f"{format_value(row.day)}, {self.say('kpi.by_hand')}"
             )
 
-    def _published(self, period: Period) -> Iterator[PaperLine]:
-        """Yield a line for each of the year's resolutions, met if it was published in time."""
+    def _published(self, period: Period) -> Iterator[PaperRow]:
+        """Yield a row for each of the year's resolutions, met if it was published in time."""
         query = select(stages.c.resolution, stages.c.day).filter_by(stage=Stage.PUBLISHED)
         days = {row.resolution: row.day for row in self.connection.execute(query)}
         deadlines = load_deadlines(self.connection)
@@ -101,14 +101,14 @@ class Papers:
                 continue
             if due := publication_due(self.connection, deadlines, life):
                 label = f"{life.notation} {life.title}"
-                yield PaperLine(
+                yield PaperRow(
                     issued.day, label, *self._judged("published", due.day, done), life.path
                 )
 
-    def _verified(self, period: Period) -> Iterator[PaperLine]:
-        """Yield a line for each verification report, which counts if it was issued in time.
+    def _verified(self, period: Period) -> Iterator[PaperRow]:
+        """Yield a row for each verification report, which counts if it was issued in time.
 
-        The line has no title, because a closed sitting may be withholding it.
+        The row has no title, because a closed sitting may be withholding it.
         """
         facts = documents.c["id", "session", "item", "number", "body"]
         reports = select(*facts, func.min(versions.c.issued_at).label("sent")).join(versions)
@@ -121,10 +121,10 @@ class Papers:
             due = deadlines.as_on(day).before("verification_report", day).day
             judged = self._judged("verified", due, localtime(row.sent).date() if row.sent else None)
             label = " ".join((self.say("documents.kind_verification"), row.number, row.body))
-            yield PaperLine(day, label.strip(), *judged, item_path(row.session, row.item))
+            yield PaperRow(day, label.strip(), *judged, item_path(row.session, row.item))
 
-    def _hearings(self, period: Period) -> Iterator[PaperLine]:
-        """Yield one line that says whether an explanation session was held in the period.
+    def _hearings(self, period: Period) -> Iterator[PaperRow]:
+        """Yield one row that says whether an explanation session was held in the period.
 
         Only a year that is over, and of which sessions are recorded, has failed to hold one.
         """
@@ -133,7 +133,7 @@ class Papers:
         named = [f"{format_value(row.day)} {row.title}" for row in rows]
         note = f"{'; '.join(named)} ({self.say('kpi.by_hand')})" if rows else ""
         label = self.say("kpi.year", year=period.year)
-        yield PaperLine(period.days[0], label, int(bool(rows)), int(bool(rows) or owed), note)
+        yield PaperRow(period.days[0], label, int(bool(rows)), int(bool(rows) or owed), note)
 
     def _judged(self, measure: str, due: date, done: date | None) -> tuple[int, int, str]:
         """Return the part, the whole and the note for something that was due on a day."""

@@ -50,8 +50,8 @@ def period_in(raw_value: str, today: date) -> Period:
     return Period(int(match[1]), int(match[2] or 0))
 
 
-def line_of(measure: str) -> str:
-    """Return what a line of a measure's table stands for."""
+def row_kind(measure: str) -> str:
+    """Return what a row of a measure's table stands for."""
     return "body" if measure in OF_WORK else "session" if measure in OF_SESSIONS else "paper"
 
 

@@ -71,12 +71,12 @@ def sheet(request: PageRequest) -> Response:
 def one(request: PageRequest) -> Response:
     measure = _measure(request)
     figures = figures_of(request)
-    lines = figures.lines(measure)
-    counted: dict[str, object] = {"total": figures.sum_of(measure, lines), "lines": lines}
+    rows = figures.rows(measure)
+    counted: dict[str, object] = {"total": figures.sum_of(measure, rows), "rows": rows}
     quarters, done = figures.quarters(measure), get_action_summary(request.db, request, targets)
     target = targets_of(request.db, figures.period.year, request.user.language)[measure]
-    rows = load_entries(request.db, measure, figures.period) if measure in ENTERED else ()
-    counted |= {"entered": rows, "done_entry": get_action_summary(request.db, request, entries)}
+    entered = load_entries(request.db, measure, figures.period) if measure in ENTERED else ()
+    counted |= {"entered": entered, "done_entry": get_action_summary(request.db, request, entries)}
     values = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
     return _render_page(request, "kpi/measure.html", by_quarter=quarters, **counted, **values)
 

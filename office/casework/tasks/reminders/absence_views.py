@@ -103,8 +103,8 @@ def save(request: PageRequest) -> Response:
             leave.remove(tx, require(actor_of(request), OWN, absence))
         elif (form := AbsenceForm(tx.connection, request)).accepted():
             names, person = accounts.names(request.site.auth), request.session.person
-            called = {"name": names[person], "deputy_name": names.get(form.deputy.data, "")}
-            leave.enter(tx, person=person, **called, **form.data)
+            deputy_name = names.get(form.deputy.data, "")
+            leave.enter(tx, person=person, name=names[person], deputy_name=deputy_name, **form.data)
         else:
             return None
         return True

@@ -7,6 +7,7 @@ columns are the task's marks.
 
 from collections.abc import Container
 from datetime import date
+from typing import Any, TypedDict
 
 from sqlalchemy import ColumnElement, Connection
 
@@ -16,7 +17,7 @@ from office.casework.tasks.passages import Passage
 from office.casework.tasks.review.rules import closest, differences
 from office.casework.tasks.review.sources import Sources, SourceState
 from office.casework.tasks.rules import OPEN, Source, SourceChange
-from office.casework.tasks.store import IS_OPEN, TASKS, TO_REVIEW
+from office.casework.tasks.store import IS_OPEN, TASKS, TO_REVIEW, TaskColumns
 from office.casework.tasks.tables import Task, tasks
 from office.decisions.record.resolutions.store import ISSUED
 from office.kit.database.records import fetch_all
@@ -24,7 +25,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.subjects import Subject
 
 UNKNOWN = "?"  # in a snapshot: a part that has changed from a value that was not recorded
-Updates = dict[int, dict[str, str]]
+Updates = dict[int, dict[str, Any]]
 
 
 def outdated(
@@ -36,7 +37,7 @@ def outdated(
     """
     sources = Sources(connection, today)
     kinds = task_sources()
-    updates = {}
+    updates: Updates = {}
     query = TASKS.where(condition, tasks.c.subject != "", IS_OPEN | TO_REVIEW)
     for task in fetch_all(connection, Task, query.order_by(tasks.c.id)):
         if task.status in OPEN and Subject.parse(task.subject).kind in kinds:
@@ -50,12 +51,18 @@ def outdated(
     return updates
 
 
-def citation_of(passage: Passage) -> dict[str, str]:
-    """Return the columns with which a task cites a passage."""
+class Citation(TypedDict):
+    """The columns with which a task cites its source."""
+
+    source_title: str
+    source_path: str
+
+
+def citation_of(passage: Passage) -> Citation:
     return {"source_title": passage.origin.source_title, "source_path": passage.origin.source_path}
 
 
-def _marks_for(task: Task, state: SourceState, *, is_new: bool) -> dict[str, str]:
+def _marks_for(task: Task, state: SourceState, *, is_new: bool) -> TaskColumns:
     """Return the values that a task's `source_…` columns should have now."""
     current = state.snapshot.encode()
     if task.source_kept == state.fingerprint:
@@ -85,7 +92,7 @@ def changes_of(task: Task, state: SourceState, seen: str) -> list[str]:
         part for part in differences(seen, state.snapshot) if not harmless.get(part)
     ]
     is_list = task.source in (Source.RESOLUTION, Source.CONCLUSION)
-    if SourceChange.WORDS in changes and is_list and closest(task.quote, state.pieces) is None:
+    if SourceChange.WORDS in changes and is_list and closest(task.quote, state.fragments) is None:
         return [SourceChange.DROPPED, *changes]
     return changes
 
@@ -104,7 +111,7 @@ def _infer_seen(task: Task, state: SourceState, passage: Passage) -> str:
         "name": renamed,
         "lead": renamed and task.source == Source.PROMISE,  # its title names the body
         "due": copied_due and task.first_due != passage.due,
-        "words": not any(task.quote in words for words in (passage.text, *state.pieces)),
+        "words": not any(task.quote in words for words in (passage.text, *state.fragments)),
     }
     parts = {name: UNKNOWN for name, differs in changed.items() if differs}
     nothing = fingerprint_of([])

@@ -1,8 +1,9 @@
 """Keeps, updates or withdraws a task whose source has changed."""
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
+from datetime import date
 
+from msgspec import Struct
 from sqlalchemy import Connection, select
 
 from hub.catalogue import text
@@ -22,6 +23,17 @@ from office.kit.changes import Change
 from office.kit.hooks import Choice
 from office.kit.rights import actor_of
 from office.kit.rights.bodies import Body
+
+
+class TaskTerms(Struct):
+    """What a task takes from its source."""
+
+    quote: str
+    title: str
+    lead: str
+    due: date
+    amount: int | None
+    amount_of: str
 
 
 def apply_choice(tx: Change, request: PageRequest, marked: Iterable[Task]) -> None:
@@ -53,10 +65,9 @@ def keep(tx: Change, task: Task, state: SourceState) -> None:
     store.amend(tx, task.id, source_kept=state.fingerprint, source_change="")
 
 
-def propose(connection: Connection, task: Task, state: SourceState) -> dict[str, Any]:
+def propose(connection: Connection, task: Task, state: SourceState) -> TaskTerms:
     """Return a task's terms, with those replaced that its source now states differently."""
-    terms = {name: getattr(task, name) for name in ("quote", "title", "due", "amount", "amount_of")}
-    terms["lead"] = task.body
+    terms = TaskTerms(task.quote, task.title, task.body, task.due, task.amount, task.amount_of)
     if (passage := state.passage) is None:
         return terms
     changes = changes_of(task, state, task.source_seen)
@@ -66,41 +77,47 @@ def propose(connection: Connection, task: Task, state: SourceState) -> dict[str,
     ]
     index = closest(task.quote, [proposal.quote for proposal in proposals])
     if task.source == Source.OUTLINE:
-        terms["quote"] = passage.text
+        terms.quote = passage.text
     elif SourceChange.WORDS in changes and (index is not None or len(proposals) == 1):
         quote, draft, _ = proposals[index or 0]
         if quote != task.quote:
-            terms.update(
-                quote=quote, title=draft.title, amount=draft.amount, amount_of=draft.amount_of
-            )
+            terms.quote, terms.title = quote, draft.title
+            terms.amount, terms.amount_of = draft.amount, draft.amount_of
         if not passage.lead:
-            terms["lead"] = draft.lead or task.body
+            terms.lead = draft.lead or task.body
         # A deadline that somebody typed or extended gives way only to one in new words.
         from_words = draft.due_basis.startswith(text("vi", "giving.by_words", words="")[:-1])
-        if from_words and draft.due_basis != task.due_basis:
-            terms["due"] = draft.due
+        if from_words and draft.due and draft.due_basis != task.due_basis:
+            terms.due = draft.due
     if SourceChange.LEAD in changes:
-        terms["lead"] = proposer.bodies.name_of(passage.lead) or task.body
+        terms.lead = proposer.bodies.name_of(passage.lead) or task.body
     if SourceChange.DUE in changes and passage.due:
-        terms["due"] = passage.due
+        terms.due = passage.due
     return terms
 
 
-def update(tx: Change, task: Task, state: SourceState, terms: Mapping[str, Any]) -> None:
+def update(tx: Change, task: Task, state: SourceState, terms: TaskTerms) -> None:
     """Give a task new terms and its source's present name. A missed deadline still counts."""
     assert state.passage
     id = task.id
-    lead = Body(**Directory(tx.connection).body(terms["lead"]))
+    lead = Body(**Directory(tx.connection).body(terms.lead))
     changes = changes_of(task, state, task.source_seen)
-    values = {name: terms[name] for name in ("quote", "title", "amount", "amount_of")}
-    values |= citation_of(state.passage)
-    if terms["due"] != task.due:
-        basis = text("vi", "giving.by_source", name=values["source_title"])
-        values.update(due=terms["due"], due_basis=basis)
-        if task.first_due >= min(localtime(tx.now).date(), terms["due"]):
-            values["first_due"] = terms["due"]
-    seen = state.snapshot.encode()
-    store.amend(tx, id, **values, source_seen=seen, source_kept="", source_change="")
+    values: store.TaskColumns = {
+        "quote": terms.quote,
+        "title": terms.title,
+        "amount": terms.amount,
+        "amount_of": terms.amount_of,
+        "source_seen": state.snapshot.encode(),
+        "source_kept": "",
+        "source_change": "",
+        **citation_of(state.passage),
+    }
+    if terms.due != task.due:
+        basis = text("vi", "giving.by_source", name=state.passage.origin.source_title)
+        values["due"], values["due_basis"] = terms.due, basis
+        if task.first_due >= min(localtime(tx.now).date(), terms.due):
+            values["first_due"] = terms.due
+    store.amend(tx, id, **values)
     # Without its draft, the task is shown beside the words that it now quotes.
     for draft in tx.connection.scalars(select(drafts.c.id).filter_by(task=id)).all():
         tx.delete(drafts, draft)

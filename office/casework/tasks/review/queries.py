@@ -1,7 +1,7 @@
 """What the pages of a source and of a task show of each other."""
 
 from collections.abc import Collection, Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import false, or_, select
 
@@ -11,7 +11,7 @@ from office.casework.tasks.giving.sources import passages_of
 from office.casework.tasks.links import list_link
 from office.casework.tasks.permissions import decidable, decides, readable
 from office.casework.tasks.review.marks import changes_of
-from office.casework.tasks.review.operations import propose
+from office.casework.tasks.review.operations import TaskTerms, propose
 from office.casework.tasks.review.sources import Sources, SourceState
 from office.casework.tasks.store import IS_OPEN, PATH, TaskSummary
 from office.casework.tasks.tables import Task, tasks
@@ -37,7 +37,7 @@ class Review(NamedTuple):
 
     state: SourceState
     changes: list[str]
-    terms: dict[str, Any] | None
+    terms: TaskTerms | None
 
 
 class _DependentTask(TaskSummary, frozen=True):

@@ -34,12 +34,12 @@ def differences(seen: str, current: Snapshot) -> list[SourceChange]:
     return [SourceChange(name) for name, old, new in parts if old != new]
 
 
-def closest(quote: str, pieces: Sequence[str]) -> int | None:
-    """Return the index of the piece that is the quote's new wording, if any is like it."""
+def closest(quote: str, fragments: Sequence[str]) -> int | None:
+    """Return the index of the fragment that is the quote's new wording, if any is like it."""
     words = quote.lower().split()
     scores = [
-        (quote in piece) + SequenceMatcher(None, words, piece.lower().split()).ratio()
-        for piece in pieces
+        (quote in fragment) + SequenceMatcher(None, words, fragment.lower().split()).ratio()
+        for fragment in fragments
     ]
     best = max(scores, default=0)
     return scores.index(best) if best >= MIN_SIMILARITY else None

@@ -51,10 +51,10 @@ class SourceState:
         return fingerprint_of((self.ended, self.snapshot))
 
     @cached_property
-    def pieces(self) -> list[str]:
-        """The pieces of the source's text that may each become a task."""
+    def fragments(self) -> list[str]:
+        """The fragments of the source's text that may each become a task."""
         paragraphs = cut(self.passage.text, single=self.passage.single) if self.passage else []
-        return [piece for paragraph in paragraphs for piece in paragraph.pieces]
+        return [fragment for paragraph in paragraphs for fragment in paragraph.fragments]
 
 
 class Sources:

@@ -16,8 +16,8 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.roles import ORGANIZERS
 from office.kit.today import Todo
-from office.planning.convening.comments.subjects import CommentSubject, subjects_of
 from office.planning.convening.comments.tables import comments
+from office.planning.convening.comments.targets import CommentTarget, targets_of
 from office.sessions.documents.access import findable, reader_of
 from office.sessions.members.rules import roster_of
 from office.sessions.session.access import (
@@ -32,9 +32,9 @@ COLUMNS = ("item", "document", "who", "text", "day")
 
 def index(request: PageRequest) -> Response:
     context = get_session(request)
-    subjects, names = _commented(request, context), _names(context)
-    written = [comment for subject in subjects for comment in subject.comments]
-    values = {"subjects": subjects, "names": names, "written": written}
+    targets, names = _commented(request, context), _names(context)
+    written = [comment for target in targets for comment in target.comments]
+    values = {"targets": targets, "names": names, "written": written}
     return render(request, "comments/front.html", 200, held=context, **values)
 
 
@@ -55,14 +55,14 @@ def export(request: PageRequest) -> Response:
     names, extension = _names(context), "xlsx" if request.query.get("as") == "xlsx" else "docx"
     rows = [
         (
-            subject.heading,
-            subject.document,
+            target.heading,
+            target.document,
             names[comment.person],
             comment.text,
             localtime(comment.at).date(),
         )
-        for subject in _commented(request, context)
-        for comment in subject.comments
+        for target in _commented(request, context)
+        for comment in target.comments
     ]
     headings = [text(language, f"comments.head_{column}") for column in COLUMNS]
     title = text(language, "comments.title")
@@ -101,13 +101,13 @@ def _unread_in(request: PageRequest, context: SessionContext) -> int:
     if not request.db.scalar(new):
         return 0
     return sum(
-        not comment.read for subject in _commented(request, context) for comment in subject.comments
+        not comment.read for target in _commented(request, context) for comment in target.comments
     )
 
 
-def _commented(request: PageRequest, context: SessionContext) -> list[CommentSubject]:
-    subjects = subjects_of(request.db, context, request.user.language, findable(reader_of(request)))
-    return [subject for subject in subjects if subject.comments]
+def _commented(request: PageRequest, context: SessionContext) -> list[CommentTarget]:
+    targets = targets_of(request.db, context, request.user.language, findable(reader_of(request)))
+    return [target for target in targets if target.comments]
 
 
 def _names(context: SessionContext) -> dict[str, str]:

@@ -13,8 +13,8 @@ def figures(shop, body):
     due = shop.today - DAY
     with shop.house.office.connect() as connection:
         counts = Centre(connection, shop.today).by_body(Work.TASKS, Month.around(due))
-        lines = Sheet(connection, Period(due.year), shop.today, "vi").lines("tasks")
+        rows = Sheet(connection, Period(due.year), shop.today, "vi").rows("tasks")
     count = counts.get(body.body, Count())
-    on_sheet = {line.label: (line.part, line.whole) for line in lines}.get(body.body, (0, 0))
+    on_sheet = {row.label: (row.part, row.whole) for row in rows}.get(body.body, (0, 0))
     assert (count.on_time, count.due) == on_sheet
     return on_sheet

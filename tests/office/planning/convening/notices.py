@@ -5,7 +5,7 @@ from datetime import date
 
 import docx
 
-from office.planning.convening.rules import Details, Summons, events_of, lines_of
+from office.planning.convening.rules import Details, Summons, agenda_entries, events_of
 from tests.hub.meeting.sentences import Sitting85
 from tests.office.sessions.members.council import council
 
@@ -17,7 +17,7 @@ SUMMONS = Summons(
     mark="",
     details=Details(day=date(2026, 11, 18), answer_by=date(2026, 11, 27), number="12/GTT"),
     events=events_of(MEETING),
-    lines=lines_of(MEETING, {"6"}),
+    lines=agenda_entries(MEETING, {"6"}),
 )
 
 

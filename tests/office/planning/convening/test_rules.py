@@ -13,7 +13,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from office.planning.convening.calendar_file import calendar_file
 from office.planning.convening.queries import SentNotice
-from office.planning.convening.rules import AgendaLine, Event, events_of, lines_of, readiness
+from office.planning.convening.rules import AgendaLine, Event, agenda_entries, events_of, readiness
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.office.planning.convening.notices import MEETING, SUMMONS
 from tests.office.sessions.members.council import SIX, at, council
@@ -24,7 +24,7 @@ def test_a_secret_item_and_its_parts_are_neutral_lines_and_a_dropped_one_is_none
         "2": replace(MEETING.items["2"], stage=ItemStage.DROPPED),
         "6": replace(MEETING.items["6"], parent="5"),
     }
-    lines = lines_of(replace(MEETING, items=items), {"5"})
+    lines = agenda_entries(replace(MEETING, items=items), {"5"})
     assert [line.number for line in lines] == [1, 3, 4, 5, 6]
     assert lines[3:] == tuple(
         AgendaLine(item=f"{n}", number=n, sitting="B2", secret=True) for n in (5, 6)
@@ -40,9 +40,9 @@ def test_a_title_from_a_closed_sitting_stays_neutral_afterwards():
         (CHAIR, StartItem(item="1")),
         (CHAIR, InsertItem(title="Kỷ luật ông X", sitting="B1", reason="Gấp")),
     )
-    during = lines_of(sitting.meeting, ())
+    during = agenda_entries(sitting.meeting, ())
     sitting.ask(CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong"))
-    after = lines_of(sitting.meeting, ())
+    after = agenda_entries(sitting.meeting, ())
     assert [sum(line.secret for line in lines) for lines in (during, after)] == [2, 1]
     assert "ông X" not in f"{during}{after}"
 

@@ -5,9 +5,9 @@ from datetime import date
 from office.casework.tasks.detail.rules import (
     comes_first,
     extension_steps,
-    life_line,
     may_redate,
     status_after_reopening,
+    timeline,
 )
 from office.casework.tasks.tables import TaskReport
 from tests.office.casework.tasks.workshop import task_with
@@ -19,7 +19,7 @@ def march(day: int) -> date:
 
 def line(today, asked=None, **more):
     task = {"given_on": march(1), "first_due": march(11), "due": march(11), "done_on": None}
-    made = life_line(
+    made = timeline(
         task_with(**task | {"status": "not_done"} | more), asked and march(asked), march(today)
     )
     return [(it.stop, it.share, it.passed, it.late) for it in made]

@@ -94,7 +94,7 @@ def test_a_text_is_cut_only_where_other_work_begins():
         "a) Mua thuốc gồm: huyết áp; tiểu đường; rà soát 7 trạm. Hoàn thành trước ngày 30/9.\n"
         "| a | b |"
     )
-    assert [(it.marker, it.heading, it.pieces) for it in cut(text)] == [
+    assert [(it.marker, it.heading, it.fragments) for it in cut(text)] == [
         ("III.", True, ["KIẾN NGHỊ"]),
         ("1.", True, ["Đối với Sở Y tế:"]),
         (
@@ -138,4 +138,4 @@ def test_a_day_that_has_just_passed_is_not_moved_to_next_year():
 def test_the_closing_formula_asks_for_no_work():
     closing = "Trên đây là kết luận giám sát; đề nghị UBND tỉnh chỉ đạo thực hiện./."
     (paragraph,) = cut(closing)
-    assert [only_states(piece) for piece in paragraph.pieces] == [True]
+    assert [only_states(fragment) for fragment in paragraph.fragments] == [True]

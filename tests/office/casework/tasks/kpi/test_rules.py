@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from hub.errors import UserError
-from office.casework.tasks.kpi.rules import in_time, line_of, period_in, verdict
+from office.casework.tasks.kpi.rules import in_time, period_in, row_kind, verdict
 
 TODAY = date(2028, 5, 6)
 
@@ -32,4 +32,4 @@ def test_what_is_not_done_counts_only_after_its_deadline():
     before = date(2028, 5, 5)
     assert [in_time(TODAY, it, TODAY) for it in (None, TODAY)] == [(0, 0), (1, 1)]
     assert [in_time(before, it, TODAY) for it in (None, TODAY)] == [(0, 1), (0, 1)]
-    assert [line_of(it) for it in ("tasks", "spoke", "digital")] == ["body", "session", "paper"]
+    assert [row_kind(it) for it in ("tasks", "spoke", "digital")] == ["body", "session", "paper"]

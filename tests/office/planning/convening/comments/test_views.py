@@ -16,8 +16,8 @@ from tests.office.sessions.members.council import SECRET, SIX, council, words_of
 OWN, COLLECTED = "/my/comments/1", f"{ONE}/comments"
 
 
-def comment(delegate, subject, text):
-    page(delegate, path := f"{OWN}/write?{subject}")
+def comment(delegate, target, text):
+    page(delegate, path := f"{OWN}/write?{target}")
     delegate.follow(delegate.fill_in(path, text=text))
 
 

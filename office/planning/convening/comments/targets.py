@@ -18,7 +18,7 @@ from office.sessions.documents.tables import VersionDetails, documents, versions
 from office.sessions.session.access import SessionContext
 
 
-class CommentSubject(Struct, kw_only=True):
+class CommentTarget(Struct, kw_only=True):
     """What a comment is about: the session, an item, or one version of an item's document."""
 
     heading: str  # the item's
@@ -34,34 +34,34 @@ class CommentSubject(Struct, kw_only=True):
         return urlencode({"version": self.version} if self.version else {"item": self.item})
 
 
-def subjects_of(
+def targets_of(
     connection: Connection,
     context: SessionContext,
     language: str,
     visible: ColumnElement[bool],
     person: str = "",
-) -> list[CommentSubject]:
+) -> list[CommentTarget]:
     """Return the session, its items and their `visible` versions, each with its comments.
 
     With `person`, only that person's comments are loaded.
     """
     visible_versions = fetch_all(connection, VersionDetails, _versions(visible, context.number))
     newest = set({version.document: version.id for version in visible_versions}.values())
-    subjects = {}
+    targets = {}
     for item in _items(connection, context, language):
-        subjects[item.item, 0] = item
+        targets[item.item, 0] = item
         for version in (version for version in visible_versions if version.item == item.item):
             title = text(language, "comments.version", title=version.title, number=version.number)
-            subjects["", version.id] = replace(
+            targets["", version.id] = replace(
                 item, item="", comments=[], version=version.id, document=title
             )
-            subjects["", version.id].newest = version.id in newest
+            targets["", version.id].newest = version.id in newest
     written = select(comments).filter_by(session=context.number).order_by(comments.c.id)
     query = written.filter_by(person=person) if person else written
     for comment in fetch_all(connection, DelegateComment, query):
-        if subject := subjects.get((comment.item, comment.version)):
-            subject.comments.append(comment)
-    return list(subjects.values())
+        if target := targets.get((comment.item, comment.version)):
+            target.comments.append(comment)
+    return list(targets.values())
 
 
 @cached_sql
@@ -73,20 +73,20 @@ def _versions(visible: ColumnElement[bool], session: int) -> Select[Any]:
     return query.order_by(versions.c.document, versions.c.number)
 
 
-def _items(connection: Connection, context: SessionContext, language: str) -> list[CommentSubject]:
-    """Return the subjects for the session as a whole and for each item that is not secret.
+def _items(connection: Connection, context: SessionContext, language: str) -> list[CommentTarget]:
+    """Return the targets for the session as a whole and for each item that is not secret.
 
     An item is open for comments until it is taken up.
     """
     meeting = context.meeting
     running = meeting.session.stage is not Stage.CLOSED
     items = [
-        CommentSubject(
-            heading=text(language, "comments.item", number=line.number, title=line.title),
-            item=line.item,
-            is_open=running and meeting.items[line.item].stage is ItemStage.PLANNED,
+        CommentTarget(
+            heading=text(language, "comments.item", number=entry.number, title=entry.title),
+            item=entry.item,
+            is_open=running and meeting.items[entry.item].stage is ItemStage.PLANNED,
         )
-        for line in agenda_of(connection, context.number, meeting)
-        if not line.secret
+        for entry in agenda_of(connection, context.number, meeting)
+        if not entry.secret
     ]
-    return [CommentSubject(heading=text(language, "comments.whole"), is_open=running), *items]
+    return [CommentTarget(heading=text(language, "comments.whole"), is_open=running), *items]
