@@ -1,13 +1,8 @@
-"""Adds, changes and loads letters.
-
-A writer, the citizen who sent a letter, is stored encrypted ("sealed"). A protected writer is one
-whose identity is secret, usually because they denounce somebody. A limit is a legal time limit,
-stored in a letter's `due` columns.
-"""
+"""Adds, changes and loads letters."""
 
 from datetime import date
 from functools import partial
-from typing import Any
+from typing import TypedDict, Unpack
 
 from msgspec import Struct, structs
 from sqlalchemy import ColumnElement, Connection, select
@@ -38,6 +33,31 @@ from office.kit.numbering import take_number
 from office.kit.rights import Policy, actor_of, require
 
 PATH = "/office/letters"
+
+
+class LetterChanges(TypedDict, total=False):
+    owner: str
+    received: date
+    source: str
+    writer: int
+    kind: str
+    summary: str
+    people: int
+    eligibility: str
+    earlier: int | None
+    relation: str
+    originals: str
+    state: str
+    outcome: str
+    body: str
+    due: date | None
+    due_from: date | None
+    due_days: int | None
+    due_working: bool | None
+    due_basis: str
+    reference: str
+    identity: str
+    backlog: bool
 
 
 class NewLetter(Struct, frozen=True, kw_only=True):
@@ -119,7 +139,6 @@ def protect_family(connection: Connection, identities: Identities, letter: int) 
 
 
 def get_letter(connection: Connection, letter: int) -> Letter:
-    """Return the letter with this id, or raise NotFound."""
     return get_or_404(connection, Letter, letter)
 
 
@@ -128,18 +147,15 @@ def list_letters(connection: Connection, *conditions: ColumnElement[bool]) -> li
 
 
 def find_by_step(connection: Connection, *conditions: ColumnElement[bool]) -> Letter | None:
-    """Return the letter that has a step which meets the conditions."""
     return fetch_first(connection, Letter, select(letters).join(steps).where(*conditions))
 
 
 def get_requested_letter(connection: Connection, request: PageRequest, action: Policy) -> Letter:
-    """Return the letter whose id is in the URL, or raise NotFound if the user lacks the right."""
     return require(actor_of(request), action, get_letter(connection, parse_id(request.path["id"])))
 
 
-def amend(tx: Change, letter: int, /, **values: Any) -> None:
-    """Update a letter's columns, and recompute those that are derived from them."""
-    updated = get_letter(tx.connection, letter).as_dict() | values
+def amend(tx: Change, letter: int, /, **values: Unpack[LetterChanges]) -> None:
+    updated = {**get_letter(tx.connection, letter).as_dict(), **values}
     tx.update(letters, letter, **values, **_derived(updated))
 
 
@@ -160,7 +176,6 @@ def stated_limit(start: date, due: date) -> Values:
 
 
 def due_of(matter: Letter | Visit) -> Due | None:
-    """Return the running deadline with the rule that set it, or None if there is none."""
     if not matter.due:
         return None
     # A due date is always stored together with its rule.
@@ -170,5 +185,4 @@ def due_of(matter: Letter | Visit) -> Due | None:
 
 
 def _derived(row: Values) -> dict[str, str]:
-    """Return the columns that are computed from the others: search and sort keys, and `crowd`."""
     return derived_values(letters, row) | {"crowd": "yes" if row["people"] >= CROWD else "no"}

@@ -1,8 +1,4 @@
-"""Tells which points of an appraisal concern an item, where it appraises several matters.
-
-An appraisal is a committee's report. It often has a section for each draft and report of its field,
-and is filed under each of their items. A quotation's `lead` is the headings above it.
-"""
+"""Tells which points of an appraisal concern an item, where it appraises several matters."""
 
 import re
 from collections.abc import Collection, Sequence
@@ -17,7 +13,7 @@ _NAMES_MATTER = re.compile(
     r"(?i)(?:(?:về|đối với) )?(?:dự thảo|nghị quyết|báo cáo|tờ trình|đề án|tình hình)\b"
 )
 _OPENING = re.compile(r"(?i)(?:về|đối với) [^:.]+")
-# Folded words that the titles of most papers have.
+# Folded words that the titles of most documents have.
 _USUAL = re.compile(
     r"\b(?:ve viec|ve|doi voi|du thao|dt|nghi quyet|nq|bao cao|bc|to trinh|ttr|quy dinh|ban hanh"
     r"|tren dia ban.*|cua (?:uy ban|ubnd|hoi dong|hdnd).*|cac"
@@ -34,15 +30,15 @@ class Concern(IntEnum):
 
 
 def concerns_of(quotations: Sequence[Quotation], titles: Collection[str]) -> list[Concern]:
-    """Return what each quotation concerns, given the titles of the item's papers.
+    """Return what each quotation concerns, given the titles of the item's documents.
 
     All are GENERAL unless the appraisal has both a section on the item and one on something else.
     """
-    subjects = list(map(_pairs, titles))
+    topics = list(map(_pairs, titles))
     headings = list(map(_headings, quotations))
     common = set.intersection(*headings) if headings else set()
     shares = {
-        heading: max((_share(_pairs(heading), subject) for subject in subjects), default=0)
+        heading: max((_share(_pairs(heading), topic) for topic in topics), default=0)
         for heading in set().union(*headings) - common
     }
     least = max(LEAST_SHARED, NEAR_BEST * max(shares.values(), default=0))
@@ -58,7 +54,6 @@ def concerns_of(quotations: Sequence[Quotation], titles: Collection[str]) -> lis
 
 
 def _headings(quotation: Quotation) -> set[str]:
-    """Return the headings above a quotation, and an opening such as "Về dự thảo …"."""
     opening = _OPENING.match(quotation.text)
     return {*quotation.lead, *([opening[0]] if opening else [])}
 

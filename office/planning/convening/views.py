@@ -313,8 +313,8 @@ def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) ->
     days, statuses = {event.id: event.day for event in summons.events}, []
     for entry in summons.lines:
         folder = by_item[entry.item]
-        living = [document for document in folder.papers if document.is_living]
-        counts = sum(paper.is_sent for paper in living), len(living)
+        living = [document for document in folder.documents if document.is_living]
+        counts = sum(document.is_sent for document in living), len(living)
         lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
         state = readiness(entry, *counts, late, lacks=lacks, partial=is_partial)
         statuses.append(ItemStatus(entry, days.get(entry.sitting), *counts, state, late))

@@ -1,15 +1,14 @@
 """Loads and changes the days of reception, and notifies their hosts.
 
-A reception is a sitting at which a delegate, its host, hears citizens. Each is stored as a "day". A
-host "cannot act" on a day if they may not serve as a delegate then.
+A host "cannot act" on a day if they may not serve as a delegate then.
 """
 
 import secrets
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import date
-from typing import Any
+from typing import TypedDict, Unpack
 
-from msgspec import structs
+from msgspec import Struct, structs
 from sqlalchemy import ColumnElement, Connection, select
 
 from hub.clock import localtime
@@ -30,8 +29,32 @@ HELD = days.c.cancelled.is_(False)
 IN_ORDER = days.c.day, days.c.starts, days.c.id
 
 
+class NewDay(Struct, frozen=True, kw_only=True):
+    day: date
+    starts: str
+    ends: str
+    kind: str
+    place: str
+    points: str
+    note: str
+    person: str
+    host: str
+
+
+class DayChanges(TypedDict, total=False):
+    day: date
+    starts: str
+    ends: str
+    kind: str
+    place: str
+    points: str
+    note: str
+    person: str
+    host: str
+    cancelled: bool
+
+
 def get_day(connection: Connection, id: int) -> ReceptionDay:
-    """Return the day of reception with this id, or raise NotFound."""
     return get_or_404(connection, ReceptionDay, id)
 
 
@@ -42,7 +65,6 @@ def list_days(connection: Connection, *conditions: ColumnElement[bool]) -> list[
 def without_host(
     connection: Connection, receptions: Iterable[ReceptionDay], today: date
 ) -> set[int]:
-    """Return the ids of the coming days whose host cannot act on them."""
     coming = [reception.id for reception in receptions if reception.day >= today]
     is_able = can_act(Action.SERVE, days.c.person, days.c.day)
     return set(connection.scalars(select(days.c.id).where(days.c.id.in_(coming), HELD, ~is_able)))
@@ -52,20 +74,21 @@ def in_year(year: int) -> ColumnElement[bool]:
     return days.c.day.between(date(year, 1, 1), date(year, 12, 31))
 
 
-def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None) -> list[int]:
+def plan(tx: Change, reception: NewDay, repeat: str, until: date | None) -> list[int]:
     """Add one day of reception or a series, notify the host, and return the new ids.
 
     Skip days on which the host cannot act, or already has a reception at that hour. Refuse if none
     is left. Without `until`, a series runs to the end of the year.
     """
-    first, works = values["day"], Deadlines(tx.connection).works
-    same = days.c.person == values["person"], days.c.starts == values["starts"], HELD
+    first, works = reception.day, Deadlines(tx.connection).works
+    same = days.c.person == reception.person, days.c.starts == reception.starts, HELD
     taken = set(tx.connection.scalars(select(days.c.day).where(*same)))
-    _require_host(tx, values["person"], first)
+    _require_host(tx, reception.person, first)
     series = recurring(first, until or date(first.year, 12, 31), repeat, works)
-    wanted = [day for day in series if _can_host(tx, values["person"], day)]
+    wanted = [day for day in series if _can_host(tx, reception.person, day)]
     if not (new := [day for day in wanted if day not in taken]):
         raise UserError("reception.planned_already")
+    values = structs.asdict(reception)
     fresh = {"cancelled": False, "sequence": 0, "changed_at": tx.now}
     result = [
         tx.insert(days, **{**values, "day": day}, **fresh, uid=secrets.token_hex(12)) for day in new
@@ -76,13 +99,12 @@ def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None)
 
 
 def unplan(tx: Change, change_id: int) -> None:
-    """Undo the change that planned some days, and notify their host."""
     first = tx.undo(change_id)[0]
     if first.table == days.name and first.after:
         _notify_host(tx, "reception.unplanned", ReceptionDay.from_mapping(first.after))
 
 
-def amend(tx: Change, id: int, **values: Any) -> None:
+def amend(tx: Change, id: int, **values: Unpack[DayChanges]) -> None:
     """Change, cancel or restore a day. Once somebody has come, it stays on its date."""
     before = get_day(tx.connection, id)
     changed = {name for name, value in values.items() if getattr(before, name) != value}
@@ -109,7 +131,6 @@ def _require_host(tx: Change, person: str, day: date) -> None:
 
 
 def _require_free(connection: Connection, id: int, changed: set[str]) -> None:
-    """Refuse to change a day in ways that its visitors rule out."""
     states = set(connection.scalars(select(visits.c.state).where(visits.c.day == id)))
     if states & {State.CALLED, State.DONE} and changed & {"day", "cancelled", "person"}:
         raise UserError("reception.day_begun")

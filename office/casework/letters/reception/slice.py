@@ -34,7 +34,6 @@ YEAR = f"{REGISTER}/year/{{year}}"
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the days of reception in the period, for the office's shared calendar."""
     in_period = select(days).where(days.c.day.between(query.first, query.last))
     for reception in fetch_all(connection, ReceptionDay, in_period):
         yield CalendarEntry(
@@ -57,7 +56,6 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
 
 
 def _hit(row: Row[Any]) -> Hit:
-    """Return the search result for an entry in the register of visits."""
     entry = ReceptionEntry.from_row(row)
     return Hit(
         entry.subject, f"{VISITS}/{entry.visit}", joined(entry.body, entry.host), day=entry.day
@@ -65,7 +63,7 @@ def _hit(row: Row[Any]) -> Hit:
 
 
 def _current_entries(request: PageRequest) -> ColumnElement[bool]:
-    """Return the condition for the readable lines that no correction has replaced."""
+    """Return the condition for the readable entries that no correction has replaced."""
     later = entries.alias()
     replaced = select(later.c.id).where(later.c.corrects == entries.c.id).exists()
     return permitted(actor_of(request), READ, entries) & ~replaced

@@ -1,8 +1,4 @@
-"""The intake page, which lists the files that were uploaded for a session.
-
-An arrival is a file that was handed in for a session. Its stage says how far it has got. A view is
-a tab of the page, which lists the files in some stages.
-"""
+"""The intake page, which lists the files that were uploaded for a session."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -30,16 +26,16 @@ from office.sessions.documents.intake.archives import JUNK
 from office.sessions.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
 from office.sessions.documents.intake.queue import (
     TROUBLE,
-    Arrival,
+    IntakeDetails,
     arriving_uploads,
     count_by_stage,
-    find_arrival,
+    find_file,
     in_stage,
     intake_path,
-    list_arrivals,
+    list_files,
     of_session,
     retained_renditions,
-    select_arrivals,
+    select_files,
     why_of,
 )
 from office.sessions.documents.intake.review import review_of
@@ -81,8 +77,8 @@ def render_view(
     """Render the page with the tab and the file that `query` names, and any `error`."""
     values = _shared_values(request, context, query)
     view = values["view"]
-    listed = select_arrivals(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
-    files = fetch_all(request.db, Arrival, listed)
+    listed = select_files(in_stage(context.number, *VIEWS[view])).limit(MOST_ROWS)
+    files = fetch_all(request.db, IntakeDetails, listed)
     values |= _details(request, context, view, _current(files, query))
     unattended = needs_sorting(request.db)
     if unattended:  # somebody has resumed a rendition from the list of jobs
@@ -95,7 +91,6 @@ def render_view(
 
 
 def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
-    """Return the template values about all files: the count of each view, and the view to open."""
     stages = count_by_stage(request.db, session)
     stalled = upload_views.stalled(request, session)
     arriving = arriving_uploads(request.db, session)
@@ -105,21 +100,20 @@ def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
     if view not in VIEWS:
         view = next((name for name in VIEWS if counts[name]), "review")
     newest = (
-        select_arrivals(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+        select_files(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
     )
     return {
         "view": view,
         "counts": counts,
         "stalled": stalled,
         "arriving": arriving,
-        "latest": fetch_first(request.db, Arrival, newest),
+        "latest": fetch_first(request.db, IntakeDetails, newest),
     }
 
 
 def _shared_values(
     request: PageRequest, context: SessionContext, query: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Return the template values that every view needs."""
     path, revised = intake_path(context.number), parse_id(query.get("document", ""))
     return _overview(request, context.number, query.get("view", "")) | {
         "held": context,
@@ -136,8 +130,7 @@ def _shared_values(
     }
 
 
-def _current(files: Sequence[Arrival], query: Mapping[str, str]) -> Arrival | None:
-    """Return the file that the query names or the next after it, or else the first."""
+def _current(files: Sequence[IntakeDetails], query: Mapping[str, str]) -> IntakeDetails | None:
     wanted, revised = parse_id(query.get("file", "")), parse_id(query.get("document", ""))
     onward = (
         file for file in files if file.id >= wanted and (file.document == revised or not revised)
@@ -149,14 +142,13 @@ def _details(
     request: PageRequest,
     context: SessionContext,
     view: str,
-    current: Arrival | None,
+    current: IntakeDetails | None,
 ) -> dict[str, object]:
-    """Return the further template values of one view."""
     if view == "review" and current:
         return review_of(request, context, current)
     if view == "reading":
         reading = select(
-            select_arrivals(in_stage(context.number, Stage.READING)).subquery().c.rendition
+            select_files(in_stage(context.number, Stage.READING)).subquery().c.rendition
         )
         return {"made": pages_read(request.db, reading)}
     if view == "filed":
@@ -168,10 +160,9 @@ def _details(
     return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS, **held}
 
 
-def get_arrival(request: PageRequest, context: SessionContext, *stages: Stage) -> Arrival:
-    """Return the file in the address, if it is this session's and in one of these stages."""
+def get_file(request: PageRequest, context: SessionContext, *stages: Stage) -> IntakeDetails:
     wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
-    if file := find_arrival(request.db, wanted):
+    if file := find_file(request.db, wanted):
         return file
     raise NotFound
 
@@ -182,7 +173,7 @@ def picture(request: PageRequest) -> Response:
     Once it is filed, `access` decides instead.
     """
     context = get_session(request)
-    file = get_arrival(request, context, Stage.REVIEW)
+    file = get_file(request, context, Stage.REVIEW)
     first_page = select(pages.c.picture).filter_by(rendition=file.rendition, number=1)
     digest = request.db.scalar(first_page)
     return Response(
@@ -191,9 +182,8 @@ def picture(request: PageRequest) -> Response:
 
 
 def pdf(request: PageRequest) -> Response:
-    """Send the PDF of a file in review."""
     context = get_session(request)
-    file = get_arrival(request, context, Stage.REVIEW)
+    file = get_file(request, context, Stage.REVIEW)
     assert file.pdf is not None  # a file reaches review only with a ready rendition
     return send_file(
         request, file.pdf, f"{file.name.rpartition('.')[0] or file.name}.pdf", inline=True
@@ -203,25 +193,23 @@ def pdf(request: PageRequest) -> Response:
 def failures(request: PageRequest) -> Response:
     """Answer with the failures as plain text, to be sent to whoever sent the files."""
     context, language = get_session(request), request.user.language
-    files = list_arrivals(request.db, in_stage(context.number, *TROUBLE))
+    files = list_files(request.db, in_stage(context.number, *TROUBLE))
     lines = (_failure_line(language, file) for file in files)
     name = text(language, "intake.failures_name")
     return download(request, "".join(lines).encode("utf-8-sig"), f"{name}.txt")
 
 
-def _failure_line(language: str, file: Arrival) -> str:
+def _failure_line(language: str, file: IntakeDetails) -> str:
     name, reason = file.name or text(language, "intake.erased"), why_of(file)
     return f"{name}: {text(language, reason.key, **reason.values)}\r\n"
 
 
 def waiting(request: PageRequest) -> int:
-    """Return how many files wait for a person in the session that is looked at."""
     session = parse_id(request.path.get("session", "")) or next_session(request) or 0
     return sum(_count_waiting(request, session))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one line for all that waits in the current session."""
     session, language = next_session(request) or 0, request.user.language
     review, failed = _count_waiting(request, session)
     failures = text(language, "intake.today_failed", count=failed) if failed else ""
@@ -236,6 +224,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _count_waiting(request: PageRequest, session: int) -> tuple[int, int]:
-    """Return how many files of a session are in review, and how many are in trouble."""
     stages = count_by_stage(request.db, session)
     return stages[Stage.REVIEW], sum(stages[stage] for stage in TROUBLE)

@@ -25,7 +25,7 @@ NAME, CITATION = 200, 500
 MOST = 1000
 
 
-class RuleLine(Struct, frozen=True):
+class RuleRow(Struct, frozen=True):
     """One version of a voting rule on the page.
 
     `own` says that it is not the law's. `needed` is the number of votes that it asks for, or None
@@ -38,12 +38,11 @@ class RuleLine(Struct, frozen=True):
     needed: int | None
 
 
-def rule_lines(meeting: Meeting, total: int) -> tuple[RuleLine, ...]:
-    """Return the council's own rules, then the law's, all versions."""
+def rule_rows(meeting: Meeting, total: int) -> tuple[RuleRow, ...]:
     in_force = (*rules_of(meeting), *consequence_rules_of(meeting))
     laws = (law for law in (*RULES, *CONSEQUENCES) if law not in meeting.rules)
     return tuple(
-        RuleLine(
+        RuleRow(
             as_counted(rule),
             rule in meeting.rules,
             as_counted(rule) in in_force,
@@ -86,7 +85,6 @@ def without_rule(rules: tuple[Rule, ...], name: str, day: str) -> tuple[Rule, ..
 
 
 def _parse_positive(form: Mapping[str, str], field: str) -> int:
-    """Return a form's numerator or denominator, and refuse one that is out of range."""
     given = form.get(field, "").strip()
     if not (0 < parse_id(given) <= MOST):
         raise UserError("office.share_wrong", most=MOST)

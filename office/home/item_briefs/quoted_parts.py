@@ -1,10 +1,4 @@
-"""Makes the parts of a brief that quote an item's papers.
-
-A brief is a one-page digest of an agenda item. Each part has lines, mostly quotations. An extract
-is the stored choice of quotations from one version. An appraisal is a committee's report on a draft
-(kind VERIFICATION), and a point in it asks something of the drafter. A rendition is the PDF and the
-page pictures made from one uploaded file.
-"""
+"""Makes the parts of a brief that quote an item's documents."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -20,7 +14,7 @@ from office.home.item_briefs.extracts import PARTS, BriefVersion, load_extract
 from office.home.item_briefs.matters import Concern, concerns_of
 from office.home.item_briefs.quotations import Extract, Quotation
 from office.home.item_briefs.sections import MOST
-from office.home.item_briefs.shapes import Line, Part, PartName, Piece
+from office.home.item_briefs.shapes import Entry, Fragment, Part, PartName
 from office.home.item_briefs.tables import answers
 from office.kit.fingerprints import fingerprint_of
 from office.oversight.draft_board.revisions import text_read_for
@@ -33,8 +27,8 @@ SHOWN = 3
 _APPRAISED = (*MAIN_TEXTS, Kind.SUBMISSION)
 
 
-class ItemPapers:
-    """The versions of an item's papers that one reader may open.
+class ItemDocuments:
+    """The versions of an item's documents that one reader may open.
 
     Reading `parts` fills `unprepared` with the versions that the worker has yet to read.
     """
@@ -53,7 +47,6 @@ class ItemPapers:
         self.unprepared: set[int] = set()
 
     def parts(self) -> Iterator[Part]:
-        """Yield the parts of the brief for the newest version of each paper."""
         for version in self._newest:
             if version.kind is Kind.DRAFT_RESOLUTION:
                 yield self._warnings(version)
@@ -77,22 +70,18 @@ class ItemPapers:
         chosen = replace(extract, quotations=[quotation for _, quotation in ranked])
         part = self._selection(version, chosen)
         # This item's drafter owes no answer to the others.
-        others = [replace(line, is_point=False) for line in part.lines[own:]]
+        others = [replace(entry, is_point=False) for entry in part.lines[own:]]
         part = replace(part, lines=[*part.lines[:own], *others], shown=min(SHOWN, own))
         return self._with_answers(part, version)
 
     def _selection(self, version: BriefVersion, extract: Extract) -> Part:
-        """Return the part that quotes a paper's selected clauses."""
         name = PARTS[version.kind]
-        lines = [self._line(quotation, version) for quotation in extract.quotations]
+        entries = [self._entry(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
         notes += self._withdrawal_notes(version)
-        return replace(self._part(name, version, lines), notes=notes, total=extract.total)
+        return replace(self._part(name, version, entries), notes=notes, total=extract.total)
 
     def _withdrawal_notes(self, version: BriefVersion) -> list[str]:
-        """Return a note on each later version that was withdrawn, which is why this one
-        is shown.
-        """
         later = (versions.c.document == version.document) & (versions.c.number > version.number)
         query = select_versions(later & withdrawn_from(reader_of(self._request)))
         return [
@@ -101,9 +90,8 @@ class ItemPapers:
         ]
 
     def _warnings(self, version: BriefVersion) -> Part:
-        """Return the part that lists the library's warnings on a draft."""
-        lines = [
-            Line(
+        entries = [
+            Entry(
                 key=fingerprint_of((version.document, entry.title)),
                 pieces=[(entry.title, "strong"), (f": {entry.note}", "")],
                 quoted=False,
@@ -112,7 +100,7 @@ class ItemPapers:
             )
             for entry in warnings_on(self._request, self._connection, version.id, self._language)
         ]
-        return self._part(PartName.WARNINGS, version, lines)
+        return self._part(PartName.WARNINGS, version, entries)
 
     def _changes(self, version: BriefVersion) -> Part | None:
         """Return the part with a text's changes, or None if there is nothing to compare it with.
@@ -141,24 +129,23 @@ class ItemPapers:
         else:
             return None
         extract = self._extract(version, old)
-        lines = [
-            self._line(quotation, old if quotation.fate == Fate.REMOVED else version)
+        entries = [
+            self._entry(quotation, old if quotation.fate == Fate.REMOVED else version)
             for quotation in extract.quotations
         ]
-        part = self._part(PartName.CHANGES, version, lines)
+        part = self._part(PartName.CHANGES, version, entries)
         title = self._t(f"item_briefs.changes_since_{since}", number=old.number)
-        if extract.total and not lines:
-            lines = [self._statement("item_briefs.changes_in_tables", version)]
-        return replace(part, title=title, lines=lines, total=extract.total)
+        if extract.total and not entries:
+            entries = [self._statement("item_briefs.changes_in_tables", version)]
+        return replace(part, title=title, lines=entries, total=extract.total)
 
     def _unknown_changes(self, version: BriefVersion) -> Part:
         """Return a part that says that the committee read a text which this reader cannot open."""
-        line = self._statement("item_briefs.committee_read_another", version)
-        part = self._part(PartName.CHANGES, version, [line])
+        entry = self._statement("item_briefs.committee_read_another", version)
+        part = self._part(PartName.CHANGES, version, [entry])
         return replace(part, title=self._t("item_briefs.changes_since_committee"))
 
     def _rendition_read_by_committee(self, version: BriefVersion) -> int | None:
-        """Return the text that the latest appraisal read, or None without an appraisal."""
         reports = [other for other in self._newest if other.kind is Kind.VERIFICATION]
         is_only_text = sum(other.kind is version.kind for other in self._newest) == 1
         if not (reports and is_only_text):  # of several drafts, nothing says which it appraised
@@ -172,16 +159,16 @@ class ItemPapers:
         recorded = dict(self._connection.execute(query).all())
         # An uploaded response may answer the other points, and nothing here can tell.
         has_response = any(other.kind is Kind.RESPONSE for other in self._newest)
-        is_complete = not has_response and any(line.key in recorded for line in part.lines)
-        lines = []
-        for line in part.lines:
-            unanswered = is_complete and line.key not in recorded and line.is_point
-            aside = self._t("item_briefs.unanswered") if unanswered else recorded.get(line.key, "")
+        is_complete = not has_response and any(entry.key in recorded for entry in part.lines)
+        entries = []
+        for entry in part.lines:
+            unanswered = is_complete and entry.key not in recorded and entry.is_point
+            aside = self._t("item_briefs.unanswered") if unanswered else recorded.get(entry.key, "")
             label = self._t("item_briefs.drafter") if aside else ""
-            lines.append(replace(line, aside_label=label, aside=aside, unanswered=unanswered))
-        lines.sort(key=lambda line: not line.unanswered)
+            entries.append(replace(entry, aside_label=label, aside=aside, unanswered=unanswered))
+        entries.sort(key=lambda entry: not entry.unanswered)
         notes = [*part.notes, self._t("item_briefs.see_response")] if has_response else part.notes
-        return replace(part, lines=lines, notes=notes, source=version.body or part.source)
+        return replace(part, lines=entries, notes=notes, source=version.body or part.source)
 
     def _extract(self, version: BriefVersion, against: BriefVersion | None = None) -> Extract:
         """Return a stored extract. If it is not ready, note the version and return an empty one."""
@@ -190,8 +177,7 @@ class ItemPapers:
             self.unprepared.add(version.id)
         return extract or Extract()
 
-    def _part(self, name: PartName, version: BriefVersion, lines: list[Line]) -> Part:
-        """Return a part with its title and the name of the paper that it rests on."""
+    def _part(self, name: PartName, version: BriefVersion, entries: list[Entry]) -> Part:
         source = self._t(f"documents.kind_{version.kind}")
         if version.kind is Kind.DRAFT_RESOLUTION:
             source = self._t("compare.draft", number=version.number)
@@ -201,12 +187,11 @@ class ItemPapers:
             source = f"{source}: {version.title}"
         title = self._t(f"item_briefs.part_{name}")
         return Part(
-            name=name, title=title, lines=lines, shown=SHOWN, version=version.id, source=source
+            name=name, title=title, lines=entries, shown=SHOWN, version=version.id, source=source
         )
 
-    def _statement(self, key: str, version: BriefVersion) -> Line:
-        """Return a line with a text of the catalogue instead of a quotation."""
-        return Line(
+    def _statement(self, key: str, version: BriefVersion) -> Entry:
+        return Entry(
             key=fingerprint_of((version.id, key)),
             pieces=[(self._t(key), "")],
             quoted=False,
@@ -214,8 +199,7 @@ class ItemPapers:
             page=1,
         )
 
-    def _line(self, quotation: Quotation, version: BriefVersion) -> Line:
-        """Return a quotation as a line, with its labels and its place in the paper."""
+    def _entry(self, quotation: Quotation, version: BriefVersion) -> Entry:
         key = "item_briefs.attached_article" if quotation.attached else "item_briefs.article"
         clause = self._t("item_briefs.clause", number=quotation.clause) if quotation.clause else ""
         labels = (
@@ -224,7 +208,7 @@ class ItemPapers:
         )
         where = "old_page" if quotation.fate == Fate.REMOVED else "page"
         where = "table_page" if quotation.has_table else where
-        return Line(
+        return Entry(
             # By its words, so that a hidden clause stays hidden in the next version.
             key=fingerprint_of((version.document, quotation.lead, quotation.text, quotation.fate)),
             pieces=_unstressed(quotation.pieces) if quotation.scanned else quotation.pieces,
@@ -239,6 +223,6 @@ class ItemPapers:
         )
 
 
-def _unstressed(pieces: list[Piece]) -> list[Piece]:
+def _unstressed(fragments: list[Fragment]) -> list[Fragment]:
     """Take the bold off a scan's figures, which OCR may have misread."""
-    return [(words, "" if mark == "strong" else mark) for words, mark in pieces]
+    return [(words, "" if mark == "strong" else mark) for words, mark in fragments]
