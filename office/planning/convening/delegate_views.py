@@ -1,7 +1,4 @@
-"""A delegate reads the notice, takes its files and replies.
-
-An issue is a session's convening notice as it was last sent, and its `summons` is the content.
-"""
+"""A delegate reads the notice, takes its files and replies."""
 
 from typing import Any
 
@@ -33,12 +30,11 @@ def index(request: PageRequest) -> Response:
 
 
 def notice(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show a delegate the notice, its documents and their reply."""
     issue = _get_user_issue(request)
-    papers = queries.papers_for(request.db, reader_of(request), issue.session)
+    documents = queries.documents_for(request.db, reader_of(request), issue.session)
     reply = queries.replies_to(request.db, issue).get(request.session.person)
     is_signed = signed_file(request.db, issue) is not None
-    values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
+    values: dict[str, Any] = notice_context(request, issue.summons, documents) | {
         "issue": issue,
         "reply": reply,
         "is_signed": is_signed,
@@ -49,7 +45,6 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def answer(request: PageRequest) -> Response:
-    """Save the delegate's reply to the notice."""
     issue = _get_user_issue(request)
     try:
         save_reply(request, issue.session, request.session.person, issue.summons.events)
@@ -59,22 +54,19 @@ def answer(request: PageRequest) -> Response:
 
 
 def as_file(request: PageRequest) -> Response:
-    """Download the delegate's own copy of the notice as a Word file."""
     issue = _get_user_issue(request)
-    papers = queries.papers_for(request.db, reader_of(request), issue.session)
+    documents = queries.documents_for(request.db, reader_of(request), issue.session)
     to, settings = issue.delegate(request.session.person), request.site.auth.settings
-    result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, papers))
+    result = make_file(notice_docx, *docx_arguments(settings, issue.summons, to, documents))
     return download(request, result, FILE_NAME)
 
 
 def signed(request: PageRequest) -> Response:
-    """Show the signed PDF of the notice."""
     digest = or_404(signed_file(request.db, _get_user_issue(request)))
     return send_outbound(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:
-    """Download the session's sittings as a calendar file."""
     issue = _get_user_issue(request)
     return download(
         request, mail.calendar_of(request.site.auth.settings, issue), mail.CALENDAR_NAME

@@ -1,8 +1,4 @@
-"""The timeline of a task, and which decision about it comes first.
-
-A request is a request for more time. A task's lead is the body (an agency or committee) that
-answers for it.
-"""
+"""The timeline of a task, and which decision about it comes first."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -40,7 +36,7 @@ class Stretch(NamedTuple):
     late: bool  # it lies after the deadline
 
 
-def life_line(task: Task, asked: date | None, today: date) -> list[Stretch]:
+def timeline(task: Task, asked: date | None, today: date) -> list[Stretch]:
     """Return a task's timeline. `asked` is the deadline of a request that awaits its decision."""
     stops = sorted(_stops(task, asked, today), key=lambda entry: entry[1])
     # A task that is entered late may be due before the day on which it was given.
@@ -59,7 +55,6 @@ def life_line(task: Task, asked: date | None, today: date) -> list[Stretch]:
 
 
 def _stops(task: Task, asked: date | None, today: date) -> Iterator[tuple[str, date]]:
-    """Yield the name and the day of each point on the timeline."""
     if task.done_on is not None and task.done_on != task.given_on:
         yield "done", task.done_on
     if task.first_due != task.due:

@@ -1,7 +1,4 @@
-"""Finds in a Vietnamese sentence the body that is told to do something, and those that co-operate.
-
-The first is the lead. The names of bodies are masked with `BODY` before the patterns run.
-"""
+"""Finds in a Vietnamese sentence the body that is told to act, and those that co-operate."""
 
 import re
 from datetime import date

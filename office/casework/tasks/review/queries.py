@@ -1,12 +1,7 @@
-"""What the pages of a source and of a task show of each other.
-
-A source is what a task was given from, and a subject is its key, such as `petition:12`. A task is
-marked while a change of its source awaits a decision. Its terms are its words, deadline, amount and
-responsible body.
-"""
+"""What the pages of a source and of a task show of each other."""
 
 from collections.abc import Collection, Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import false, or_, select
 
@@ -16,7 +11,7 @@ from office.casework.tasks.giving.sources import passages_of
 from office.casework.tasks.links import list_link
 from office.casework.tasks.permissions import decidable, decides, readable
 from office.casework.tasks.review.marks import changes_of
-from office.casework.tasks.review.operations import propose
+from office.casework.tasks.review.operations import TaskTerms, propose
 from office.casework.tasks.review.sources import Sources, SourceState
 from office.casework.tasks.store import IS_OPEN, PATH, TaskSummary
 from office.casework.tasks.tables import Task, tasks
@@ -42,7 +37,7 @@ class Review(NamedTuple):
 
     state: SourceState
     changes: list[str]
-    terms: dict[str, Any] | None
+    terms: TaskTerms | None
 
 
 class _DependentTask(TaskSummary, frozen=True):
@@ -50,7 +45,6 @@ class _DependentTask(TaskSummary, frozen=True):
 
 
 def review_of(request: PageRequest, task: Task) -> Review | None:
-    """Return how a task's source has changed, or None if the task is not marked."""
     if not task.source_change:
         return None
     state = Sources(request.db, request.today).get(task.subject)
