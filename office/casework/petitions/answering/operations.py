@@ -1,8 +1,6 @@
-"""The steps of an answer: drafted, sent, or handed back as somebody else's.
+"""The steps of an answer: drafted, sent, or handed back as somebody else's."""
 
-A body is an agency that answers petitions. The council's committee then evaluates the answer, and
-may return it for a better one.
-"""
+from typing import Any
 
 from sqlalchemy import Connection, select
 
@@ -32,7 +30,7 @@ from office.papers.outgoing.tables import outgoing
 
 DRAFT = "draft"
 WORDS = ("text", "claim", "claim_reason", "notation")
-UNSENT = dict.fromkeys(("transfer", "sent_on", "due", "due_again"))
+UNSENT: dict[str, Any] = dict.fromkeys(("transfer", "sent_on", "due", "due_again"))
 
 
 def notify_body(tx: Change, petition: int, key: str, **facts: str | int) -> bool:

@@ -1,8 +1,4 @@
-"""The panel on a petition's page, and the pages that pass it up or return it.
-
-A commune passes a petition up to its province, which may send it back. It travels as a package, a
-message of the document exchange. `subject` is the petition's key, such as `petition:12`.
-"""
+"""The panel on a petition's page, and the pages that pass it up or return it."""
 
 from typing import Any
 
@@ -28,6 +24,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.shortcuts import or_404
 from office.kit.subjects import Subject
+from office.papers.exchange.edxml.statuses import StatusCode
 from office.papers.exchange.levels import superior_of
 from office.papers.exchange.outbox import send_again
 from office.papers.exchange.tables import Fault, outbox
@@ -49,34 +46,33 @@ class _PackageState(Record, frozen=True):
 
 
 def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
-    """Return the values for the panel on a petition's page, or None if it has nothing to show."""
     petition = store.load_petition(request.db, Subject.parse(subject).id)
     if not may(actor_of(request), READ, petition):
         return None
     keeps = may(actor_of(request), KEEP, petition)
     sent = commune.last_pass(request.db, petition.id)
-    arrival = province.arrival_of(request.db, petition.id)
+    origin = province.origin_of(request.db, petition.id)
     offered = keeps and request.site.auth.settings.exchanges and commune.may_pass(petition)
     superior = superior_of(request.db) if offered else None
-    if not (sent or arrival or superior):
+    if not (sent or origin or superior):
         return None
     return {
         "petition": petition,
         "keeps": keeps,
         "superior": superior,
         "sent": sent,
-        "arrival": arrival,
+        "codes": StatusCode,
+        "origin": origin,
         "package": _last_package(request.db, petition.id),
-        "is_open": arrival or (sent and commune.is_open(request.db, sent)),
-        "may_return": keeps and arrival and province.may_return(request.db, petition),
+        "is_open": origin or (sent and commune.is_open(request.db, sent)),
+        "may_return": keeps and origin and province.may_return(request.db, petition),
     }
 
 
 def _last_package(connection: Connection, petition: int) -> _PackageState | None:
-    """Return the state of the last package that this council sent about a petition."""
     sent = commune.last_pass(connection, petition)
-    arrival = province.arrival_of(connection, petition)
-    id = sent.package if sent else arrival and arrival.reply
+    origin = province.origin_of(connection, petition)
+    id = sent.package if sent else origin and origin.reply
     query = select(*outbox.c["id", "queued_at", "ended_at", "fault"]).filter_by(id=id)
     return fetch_first(connection, _PackageState, query)
 
@@ -88,7 +84,6 @@ def _get_petition(connection: Connection, request: PageRequest) -> Petition:
 
 
 def pass_up(request: PageRequest) -> Response:
-    """Show or submit the form that passes a petition up to the province."""
     settings = request.site.auth.settings
     petition, superior = _get_petition(request.db, request), superior_of(request.db)
     merged = merged_into(request.db, [petition.id])[petition.id]
@@ -121,20 +116,17 @@ def pass_up(request: PageRequest) -> Response:
 
 
 def send_back(request: PageRequest) -> Response:
-    """Ask for a reason, then return a petition to its commune."""
     petition = _get_petition(request.db, request)
-    arrival = or_404(province.arrival_of(request.db, petition.id))
+    origin = or_404(province.origin_of(request.db, petition.id))
     return confirm_action(
         request,
         "passing.send_back",
-        f"{petition.code} · {arrival.sender_name}",
+        f"{petition.code} · {origin.sender_name}",
         lambda tx, reason: province.send_back(tx, petition.id, reason),
     )
 
 
 def retry(request: PageRequest) -> Response:
-    """Queue the last package about a petition again, after it failed to leave."""
-
     def work(tx: Change) -> int:
         id = _get_petition(tx.connection, request).id
         sent = commune.last_pass(tx.connection, id)

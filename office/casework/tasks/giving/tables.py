@@ -1,9 +1,4 @@
-"""Tasks that are not given yet, and the instructions of leaders as they were typed.
-
-A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
-it; a line is one such task. A subject is the key of the source that a task comes from, such as
-`petition:12`.
-"""
+"""Tasks that are not given yet, and the instructions of leaders as they were typed."""
 
 from datetime import date
 
@@ -18,7 +13,7 @@ from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 
-# A line that somebody has changed, held back, left out or given. The others are proposed anew.
+# A row that somebody has changed, held back, left out or given. The others are proposed anew.
 drafts = Table(
     "task_draft",
     office,
@@ -35,8 +30,8 @@ drafts = Table(
 )
 
 
-class SavedLine(Record, frozen=True):
-    """A line of a sheet that somebody has changed, held back, left out or given."""
+class SavedRow(Record, frozen=True):
+    """A row of a sheet that somebody has changed, held back, left out or given."""
 
     stored_in = drafts
 
@@ -72,8 +67,6 @@ instructions = Table(
 
 
 class Instruction(Record, frozen=True):
-    """A leader's instruction, from which tasks are given."""
-
     stored_in = instructions
 
     id: int

@@ -1,9 +1,4 @@
-"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`. Measures
-of work count tasks or petitions by body; the others count sessions or papers. A line is one row of
-a measure's table.
-"""
+"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows."""
 
 from collections.abc import Callable, Iterable
 from datetime import date
@@ -39,7 +34,7 @@ Filters = dict[str, Any]
 
 
 class IndicatorRow(NamedTuple):
-    """One line of a measure: `part` of `whole` met it. `extended` of the rest got more time."""
+    """One row of a measure: `part` of `whole` met it. `extended` of the rest got more time."""
 
     label: str = ""
     part: int = 0
@@ -68,7 +63,6 @@ class WorkMeasure(NamedTuple):
 
 
 def _tasks(today: date) -> WorkMeasure:
-    """Return the measure of tasks that were done by their first deadline."""
     timely = links.timeliness(today)
     filters: dict[str, Filters] = {"whole": {"timely": ("yes", "no")}, "part": {"timely": "yes"}}
     filters |= {"missed": {"timely": "no"}, "extended": {"timely": "no", "extended": "yes"}}
@@ -99,7 +93,6 @@ def _recommendations(today: date) -> WorkMeasure:
 
 
 def _petitions(today: date) -> WorkMeasure:
-    """Return the measure of petitions that were answered in time."""
     timely = petition_links.timeliness(today)
     whole = petition_records.COUNTED & (timely["yes"] | timely["missed"])
     kinds = {"whole": ("yes", "missed"), "part": "yes", "missed": "missed"}
@@ -129,18 +122,17 @@ class Figures:
         )
 
     def total(self, measure: str) -> IndicatorRow:
-        """Return a measure's figure for the whole period."""
         if measure not in WORK:
-            return _sum(self.lines(measure))
+            return _sum(self.rows(measure))
         ((part, whole, extended),) = self._count(measure, self.period)
         return IndicatorRow("", part, whole, extended, self._link(measure, self.period))
 
-    def sum_of(self, measure: str, lines: list[IndicatorRow]) -> IndicatorRow:
-        """Return the total of lines that are already loaded, without asking the database again."""
+    def sum_of(self, measure: str, rows: list[IndicatorRow]) -> IndicatorRow:
+        """Return the total of rows that are already loaded, without asking the database again."""
         link = self._link(measure, self.period) if measure in WORK else None
-        return _sum(lines)._replace(link=link)
+        return _sum(rows)._replace(link=link)
 
-    def lines(self, measure: str) -> list[IndicatorRow]:
+    def rows(self, measure: str) -> list[IndicatorRow]:
         """Return the sessions in their order, or the bodies with the most misses first."""
         if measure not in WORK:
             return self._listed(measure, self.period)
@@ -152,15 +144,14 @@ class Figures:
         )
         return sorted(
             result,
-            key=lambda line: (
-                -line.missed,
-                -line.whole,
-                normalize_text(line.label),
+            key=lambda row: (
+                -row.missed,
+                -row.whole,
+                normalize_text(row.label),
             ),
         )
 
     def quarters(self, measure: str) -> dict[Period, IndicatorRow]:
-        """Return a measure's figure for each quarter of the period's year."""
         each = [Period(self.period.year, quarter) for quarter in QUARTERS]
         if measure not in WORK:
             return {period: _sum(self._listed(measure, period)) for period in each}
@@ -193,7 +184,7 @@ class Figures:
         return self.connection.execute(counted.group_by(*by)).all()
 
     def _link(self, measure: str, period: Period, **scope: str) -> Callable[[str], str]:
-        """Return the function that gives the address of the list behind each count of a line."""
+        """Return the function that gives the address of the list behind each count of a row."""
 
         def link(kind: str) -> str:
             work = _work(measure, self.today)
@@ -203,7 +194,7 @@ class Figures:
         return link
 
     def _listed(self, measure: str, period: Period) -> list[IndicatorRow]:
-        """Return the lines of a measure of papers or of sessions."""
+        """Return the rows of a measure of papers or of sessions."""
         if measure in OF_PAPERS:
             papers = Papers(self.connection, self.today, self.language, self._sessions)
             results = papers.of(measure, period)
@@ -221,9 +212,9 @@ class Figures:
         ]
 
 
-def _sum(lines: list[IndicatorRow]) -> IndicatorRow:
-    part, whole = sum(line.part for line in lines), sum(line.whole for line in lines)
-    return IndicatorRow("", part, whole, sum(line.extended for line in lines))
+def _sum(rows: list[IndicatorRow]) -> IndicatorRow:
+    part, whole = sum(row.part for row in rows), sum(row.whole for row in rows)
+    return IndicatorRow("", part, whole, sum(row.extended for row in rows))
 
 
 def targets_of(connection: Connection, year: int, language: str) -> dict[str, Target]:

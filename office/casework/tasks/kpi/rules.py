@@ -1,7 +1,4 @@
-"""What is measured, for which period, and whether a figure reaches its target.
-
-A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
-"""
+"""What is measured, for which period, and whether a figure reaches its target."""
 
 import re
 from datetime import date, timedelta
@@ -27,8 +24,6 @@ QUARTERS = (1, 2, 3, 4)
 
 
 class Period(NamedTuple):
-    """A year, or one of its quarters."""
-
     year: int
     quarter: int = 0  # 0 for the whole year
 
@@ -55,8 +50,8 @@ def period_in(raw_value: str, today: date) -> Period:
     return Period(int(match[1]), int(match[2] or 0))
 
 
-def line_of(measure: str) -> str:
-    """Return what a line of a measure's table stands for."""
+def row_kind(measure: str) -> str:
+    """Return what a row of a measure's table stands for."""
     return "body" if measure in OF_WORK else "session" if measure in OF_SESSIONS else "paper"
 
 

@@ -31,7 +31,9 @@ def job_time_limit(child: processes.Child, seconds: float) -> Iterator[None]:
 
 
 class DocumentParser:
-    """The process that parses a file: `office.sessions.documents.rendering.tasks` lists what it does."""
+    """The process that parses a file: `office.sessions.documents.rendering.tasks` lists what it
+    does.
+    """
 
     def __init__(self, child: processes.Child) -> None:
         self._child = child
@@ -62,7 +64,6 @@ class DocumentParser:
 
 @contextmanager
 def start_parser(source: IO[bytes], result: IO[bytes]) -> Iterator[DocumentParser]:
-    """Start a child process with limited memory and time, which reads `source` into `result`."""
     shared = source.fileno(), result.fileno()
     command = processes.python_command(rendering.__name__, MEMORY, SECONDS, *shared)
     with processes.start_child(command, processes.python_environment(), pass_fds=shared) as child:
