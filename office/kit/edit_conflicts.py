@@ -14,8 +14,6 @@ from office.kit.fingerprints import fingerprint_of
 
 
 class Editing(Struct, frozen=True):
-    """The submitted form, and when its page was made."""
-
     opened: int
     form: dict[str, str]
     sent_elsewhere: Select[int]  # the times at which this account has since sent other pages
@@ -135,7 +133,6 @@ def _is_number(value: object) -> bool:
 
 
 def _as_typed(value: object) -> str | None:
-    """Return a text, number, date or list of lines as a form shows it, or else None."""
     if _is_number(value):
         return str(value).removesuffix(".0")
     if isinstance(value, date):

@@ -1,10 +1,4 @@
-"""Calculates every deadline, and describes how it was counted.
-
-A limit is a legal time limit, known by a code. A rule is one dated version of it: so many days, on
-such a legal basis. "The upgrade" is the release that changed the default rules and holidays;
-deadlines that were already running keep their dates. A swapped day is a weekday that the government
-makes a day off, or the weekend day that is worked in its place.
-"""
+"""Calculates every deadline, and describes how it was counted."""
 
 from collections.abc import Callable
 from copy import copy
@@ -65,7 +59,6 @@ class Deadlines:
         return self.before_upgrade() if day < self.upgraded_on else self
 
     def works(self, day: date) -> bool:
-        """Return whether a day is a working day."""
         if day in self._days:
             return self._days[day]
         return self._calendar(day.year).is_working_day(day)
@@ -84,7 +77,6 @@ class Deadlines:
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 
     def by(self, rule: Rule, start: date) -> Due:
-        """Return the deadline of a given rule that starts on a day."""
         works = self.as_on(start).works
         return Due(last_day(start, rule.days, working=rule.working, works=works), rule)
 

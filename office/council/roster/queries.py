@@ -1,9 +1,4 @@
-"""Loads who is on the council, or in one of its bodies, on a day.
-
-The roster is the dated list of the council's delegates. A mandate is one person's time in office as
-a delegate within one term. A body is an organ such as a committee, stored as a unit, and a post is
-a position in one.
-"""
+"""Loads who is on the council, or in one of its bodies, on a day."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -27,8 +22,6 @@ _BODY_POSTS = select(post, unit.c.kind, unit.c.name).join(unit).where(unit.c.kin
 
 
 class PostInUnit(HeldPost, frozen=True):
-    """A post with the kind and name of its unit."""
-
     kind: str
     name: str
 
@@ -150,7 +143,6 @@ def roster_spans(connection: Connection) -> list[tuple[date, date]]:
 
 
 def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
-    """Return the delegates in office on a day, by person."""
     serving = covers(mandates, day)
     values: dict[int, dict[str, Any]] = defaultdict(dict)
     dated = select(details).join(mandates).where(serving, details.c.first_day <= day)
@@ -245,7 +237,6 @@ def former_leaders(connection: Connection, day: date) -> set[str]:
 
 
 def posts_during(connection: Connection, mandate: Mandate) -> list[PostInUnit]:
-    """Return the posts in the council's bodies that a delegate held during a mandate."""
     query = select(post, unit.c.kind, unit.c.name).join(unit)
     query = query.where(
         post.c.person == mandate.person,

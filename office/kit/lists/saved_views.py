@@ -59,7 +59,6 @@ def update_saved_views(request: PageRequest, listing: Listing) -> Response:
 def _save_view(
     tx: Change, request: PageRequest, path: str, query: str, views: list[SavedView]
 ) -> None:
-    """Save a query under the form's name, replacing the user's view of that name."""
     name = within(tidy(request.form.get("name", "")), 60)
     owner = request.session.person
     values = {"query": query, "shared": "shared" in request.form and may_share_views(request)}

@@ -58,8 +58,6 @@ class RecentChanges(NamedTuple):
 
 @dataclass(eq=False)
 class Listener:
-    """An open page that wants to hear of changes to some tables."""
-
     socket: WebSocket
     person: str
     tables: str | tuple[str, ...]  # table name prefixes
@@ -98,7 +96,6 @@ class Watcher:
         self._task: asyncio.Task[None] | None = None
 
     def has_capacity(self, person: str) -> bool:
-        """Return whether there is room for another listener, in all and for this person."""
         count = sum(listener.person == person for listener in self._listeners)
         has_room = len(self._listeners) < MAX_LISTENERS * self._scale
         return has_room and count < MAX_LISTENERS_PER_USER

@@ -46,7 +46,6 @@ def notify(
 
 
 def unread(connection: Connection, person: str) -> int:
-    """Return how many notices a person has not read."""
     hidden = topics_off()
     return sum(not key.startswith(hidden) for key in connection.scalars(_unread_keys(person)))
 
@@ -75,7 +74,6 @@ def mark_read(connection: Connection, person: str, first: int, last: int, now: i
 
 
 def has_notice(connection: Connection, person: str, link: str) -> bool:
-    """Return whether one of a person's notices leads to this path."""
     query = select(notice.c.id).filter_by(person=person, link=link)
     return connection.execute(query).first() is not None
 

@@ -1,7 +1,6 @@
 """A mail queue for recipients who have a link instead of an account.
 
-A link is a row that gives somebody access by a secret URL, and a key of `LinkKeys` is that URL's
-secret. A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
+A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -139,7 +138,6 @@ class Outbox(Struct, frozen=True):
                 raise UserError(FAULT, **error.values) from error
 
     def _send(self, job: Job, mail: Row[Any]) -> None:
-        """Send one mail and mark it as sent."""
         job.progress(0, 1)
         self.send(replace(job, mail=f"{self.table.name} {mail.id} {mail.at}"), mail)
         with write(job.office) as connection:
@@ -147,7 +145,6 @@ class Outbox(Struct, frozen=True):
             clear_failures(connection, kind_of(self.table), FAILED.link == mail.link)
 
     def _record_failure(self, job: Job, mail: Row[Any], error: UserError) -> None:
-        """Store why a mail failed, and when to try again if the failure is temporary."""
         retry = isinstance(error, Retry) and job.now < mail.at + RETRY_PERIOD
         next_at = job.now + RETRY_INTERVAL if retry else None
         with write(job.office) as connection:

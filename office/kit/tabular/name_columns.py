@@ -1,7 +1,4 @@
-"""Finds the columns over which a person's name is split.
-
-A block is a table found in an imported file, and `table` is the schema of its kind.
-"""
+"""Finds the columns over which a person's name is split."""
 
 from office.kit.tabular.blocks import Block
 from office.kit.tabular.column_shapes import mostly
@@ -51,7 +48,6 @@ def split_name_fields(block: Block, table: Table, fields: dict[int, str]) -> dic
 
 
 def _is_headed(block: Block, column: int, pattern: str) -> bool:
-    """Return whether a column exists and its heading matches a pattern."""
     return column in block.headings and bool(search_words(pattern, block.heading(column)))
 
 

@@ -1,7 +1,4 @@
-"""Fills the parameters of a Zalo message template. No value reveals what a case is about.
-
-A message's occasion is a text that names the event for which it was queued.
-"""
+"""Fills the parameters of a Zalo message template. No value reveals what a case is about."""
 
 import re
 from collections.abc import Mapping

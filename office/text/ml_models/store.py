@@ -2,8 +2,6 @@
 
 The file `models/PURPOSE/current` holds the name, so that one rename switches to a new model.
 Readers need no lock. Whoever writes holds `locked`.
-
-A purpose is what a model is used for: "speech" or "similarity".
 """
 
 import hashlib
@@ -76,7 +74,6 @@ def read_manifest(folder: Path) -> Manifest | None:
 
 
 def describe_file(file: Path) -> ModelFile:
-    """Return a file's size and SHA-256."""
     with file.open("rb") as content:
         return ModelFile(file.stat().st_size, hashlib.file_digest(content, "sha256").hexdigest())
 

@@ -1,7 +1,6 @@
 """The fixed wording of an official paper, such as its letterhead and date, for PDF and DOCX.
 
-The decree is Decree 30/2020, which prescribes the form of such papers. A rule is a short horizontal
-line.
+The decree is Decree 30/2020, which prescribes the form of such papers.
 """
 
 import re
@@ -107,7 +106,6 @@ def rule_length(lines: Iterable[str], room: float) -> float:
 
 
 def roman(number: int) -> str:
-    """Return a number in Roman numerals, or in digits from 40 on."""
     return "X" * (number // 10) + _ROMAN[number % 10] if number < 40 else str(number)
 
 
@@ -134,7 +132,7 @@ def annex_reference(official: Official, annex: Annex) -> str:
     )
 
 
-def pieces(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
+def split_bold(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
     """Split a text into pieces, each with whether it is bold.
 
     Each of the bold `phrases` is used once, where possible after the one before it.
@@ -174,7 +172,6 @@ def pad_row(row: tuple[str, ...], count: int) -> tuple[str, ...]:
 
 
 def is_figure(cell: str) -> bool:
-    """Return whether a cell holds only a figure or a sign, and so is centred."""
     return len(cell) < 3 or not any(map(str.isalpha, cell))
 
 

@@ -1,7 +1,7 @@
 """Parses a file into grids. The format is detected from the content, never from the name.
 
-A grid is one sheet as plain rows of values. A book is the form that the parsers fill first, which
-still has the fonts.
+Each parser fills a *book*, whose texts are *spans*: stretches in one font. An *index* is a
+superscript or subscript.
 """
 
 import json
@@ -77,7 +77,6 @@ def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
 
 
 def _read(data: bytes, book: Book) -> None:
-    """Detect a file's format, and read its sheets into the book."""
     if data.startswith(signatures.ZIP):
         _read_package(Package(data), book)
     elif data.startswith(signatures.COMPOUND):

@@ -1,6 +1,6 @@
 """Takes the layout out of two versions, so that the same words make the same paragraphs.
 
-A narrow table cell may cut a word into pieces on several lines. An anchor is a run of words that
+A narrow table cell may cut a word into fragments on several lines. An anchor is a run of words that
 occurs exactly once in each version, and so surely matches.
 """
 
@@ -71,7 +71,7 @@ def break_alike(old: Words, new: Words) -> set[Token]:
     """Make both versions begin their paragraphs at the same words, by changing `starts`.
 
     A break that only one has is dropped, unless a numbered clause begins there. Return the second
-    and later pieces of cut words, which belong to the word before them.
+    and later fragments of cut words, which belong to the word before them.
     """
     glued: set[Token] = set()
     ends = 0, 0
@@ -87,7 +87,7 @@ def break_alike(old: Words, new: Words) -> set[Token]:
 def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
     """Yield `(a, b, c, d)` wherever `old[a:b]` and `new[c:d]` stand for the same word.
 
-    A range is longer than one only if the word is cut into pieces.
+    A range is longer than one only if the word is cut into fragments.
     """
     was, now = ([word.text for word in side] for side in (old, new))
     for (a, c), (b, d) in pairwise([(0, 0), *_anchors(was, now), (len(was), len(now))]):
@@ -101,7 +101,6 @@ def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
 
 
 def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[int, int, int, int]]:
-    """Yield matching words from the start of two ranges, until one has no counterpart."""
     while was and now:
         if not (sizes := _same_word(old, new, was, now) or _replaced(old, new, was, now)):
             return
@@ -112,8 +111,8 @@ def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[i
 def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
     """Pair the first words of two short ranges that differ but have equally many words.
 
-    Return the number of pieces of that word in each version, or None if the ranges are too long or
-    unequal.
+    Return the number of fragments of that word in each version, or None if the ranges are too long
+    or unequal.
     """
     if max(len(was), len(now)) > MOST_REPLACED:
         return None
@@ -122,7 +121,6 @@ def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int]
 
 
 def _sizes(words: Words, within: range) -> Iterator[int]:
-    """Yield each word's number of pieces: one, or more for an amount that a narrow cell has cut."""
     while within:
         amounts = (size for text, size in _mended(words, within) if _AMOUNT.fullmatch(text))
         yield (size := max(amounts, default=1))
@@ -130,7 +128,7 @@ def _sizes(words: Words, within: range) -> Iterator[int]:
 
 
 def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
-    """Return the number of pieces of the first word in each range, or None if the words differ."""
+    """Return the number of fragments of each range's first word, or None if the words differ."""
     if old[was[0]].text == new[now[0]].text:
         return 1, 1
     new_sizes = dict(_mended(new, now))
@@ -140,9 +138,9 @@ def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int
 
 
 def _mended(words: Words, within: range) -> Iterator[tuple[str, int]]:
-    """Yield the first word, then each longer word that pieces on the next lines form with it.
+    """Yield the first word, then each longer word that fragments on the next lines form with it.
 
-    Each comes with its number of pieces.
+    Each comes with its number of fragments.
     """
     text = words[within[0]].text
     yield text, 1
@@ -174,7 +172,6 @@ def _anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
 
 
 def _unique_runs(words: list[str]) -> dict[tuple[str, ...], int]:
-    """Return the position of each run of `ANCHOR` words that occurs only once."""
     runs = [tuple(words[at : at + ANCHOR]) for at in range(len(words))]
     counts = Counter(runs)
     return {run: at for at, run in enumerate(runs) if counts[run] == 1}

@@ -1,8 +1,4 @@
-"""Who takes which step, which step comes next, and which paper an item lacks.
-
-A version goes from draft to submitted, approved and issued, which releases it to its readers. An
-item is an entry of the session's agenda.
-"""
+"""Who takes which step, which step comes next, and which document an item lacks."""
 
 from collections.abc import Collection, Mapping
 from enum import StrEnum, auto
@@ -15,8 +11,6 @@ from office.sessions.documents.rules import FILE_KINDS, Kind, State
 
 
 class VersionStatus(StrEnum):
-    """A version's status: its state, unless its pages, a return or its recipients hold it up."""
-
     WORKING = auto()
     FAILED = auto()
     RETURNED = auto()
@@ -29,8 +23,6 @@ class VersionStatus(StrEnum):
 
 
 class Act(StrEnum):
-    """What can be done to many versions at once."""
-
     SUBMIT = auto()
     APPROVE = auto()
     ISSUE = auto()
@@ -38,14 +30,12 @@ class Act(StrEnum):
 
 
 class NextAct(NamedTuple):
-    """An act, and the versions that wait for it."""
-
     act: Act
     versions: list[int]
 
 
 UNSENT = (VersionStatus.DRAFT, VersionStatus.SUBMITTED, VersionStatus.APPROVED)
-OWN_PAPER = {
+OWN_KIND = {
     ItemKind.REPORT: Kind.REPORT,
     ItemKind.APPRAISAL_REPORT: Kind.VERIFICATION,
     ItemKind.SUBMISSION: Kind.SUBMISSION,
@@ -69,7 +59,7 @@ def is_for_voters(kind: str, item: ItemKind | None, *, voted_on: bool) -> bool:
     """Return whether every delegate needs a document. Others may be meant for a few people."""
     if kind in (Kind.DRAFT_RESOLUTION, Kind.PROGRAMME):
         return True
-    return kind in _FOR_ALL and (voted_on or item in OWN_PAPER)
+    return kind in _FOR_ALL and (voted_on or item in OWN_KIND)
 
 
 def may(roles: frozenset[Role], action: Act) -> bool:
@@ -91,13 +81,13 @@ def next_act(roles: frozenset[Role], statuses: Mapping[int, VersionStatus]) -> N
     return None
 
 
-def missing_paper(item: ItemKind, filed: Collection[str], *, resolves: bool) -> Kind | None:
-    """Return the kind of paper that an item needs and lacks, or None.
+def missing_document(item: ItemKind, filed: Collection[str], *, resolves: bool) -> Kind | None:
+    """Return the kind of document that an item needs and lacks, or None.
 
     `resolves` says that the item adopts a resolution. Programmes present, verify and adopt a draft
-    under separate items, so no item needs all the papers.
+    under separate items, so no item needs all the documents.
     """
     if resolves:
         has_text = {Kind.DRAFT_RESOLUTION, Kind.RESOLUTION} & {*filed}
         return None if has_text else Kind.DRAFT_RESOLUTION
-    return None if filed else OWN_PAPER.get(item)
+    return None if filed else OWN_KIND.get(item)

@@ -35,7 +35,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     version = _get_issued_version(request.db, request, context)
     folder = folder_of(request.db, request, context, version.item)
-    issued = [paper.issued for paper in folder.papers if paper.issued]
+    issued = [document.issued for document in folder.documents if document.issued]
     waiting = _yet_to_open(request.db, context, version)
     values = {
         "groups": by_group(context.meeting, audience_of(request.db, context.meeting, version)),
@@ -54,7 +54,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def remind(request: PageRequest) -> Response:
-    """Send the reminder by e-mail, or show the page again with the reason why it was refused."""
     context = get_session(request)
     try:
         count = run_idempotent(request, lambda tx: _remind(tx, request, context))
@@ -123,5 +122,4 @@ def _reachable_by_mail(
 
 
 def _last_reminded_at(connection: Connection, version: DossierVersion) -> int:
-    """Return the time of the latest reminder about a version, or 0 if there was none."""
     return connection.scalar(select(func.max(reminders.c.at)).filter_by(version=version.id)) or 0

@@ -1,8 +1,4 @@
-"""Stores what a clerk has decided for the public copy, and makes that copy.
-
-A public copy is the PDF that the public gets, with black bars over what it must not read. A
-rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Stores what a clerk has decided for the public copy, and makes that copy."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -32,11 +28,23 @@ def bars_of(copy: PublicCopy | None) -> list[Bar]:
     return convert(copy.bars, list[Bar]) if copy else []
 
 
-def set_copy(connection: Connection, rendition: int, **values: object) -> None:
-    """Update a rendition's public copy with these values, or insert it.
+def set_copy(
+    connection: Connection,
+    rendition: int,
+    *,
+    file: str | None,
+    bars: list[Bar] | None = None,
+    made: list[str] | None = None,
+) -> None:
+    """Update or insert a rendition's public copy. `bars` and `made` stay unless they are given.
 
     The bars of the file that gives way are remembered, because that may be on the portal.
     """
+    values: dict[str, object] = {"file": file}
+    if bars is not None:
+        values["bars"] = bars
+    if made is not None:
+        values["made"] = made
     if (copy := copy_of(connection, rendition)) is None:
         connection.execute(public_copies.insert().values(rendition=rendition, **values))
         return
@@ -55,7 +63,6 @@ def set_bars(connection: Connection, rendition: int, bars: Iterable[Bar]) -> Non
 
 
 def make_copy(job: Job, rendition: int) -> None:
-    """Make the public copy, if one is wanted and there is none."""
     with job.office.connect() as connection:
         wanted = copy_of(connection, rendition)
         pdf = connection.scalar(select(renditions.c.pdf).filter_by(id=rendition))

@@ -24,7 +24,6 @@ def twips(millimetres: float) -> int:
 
 
 def style(look: WordStyle, language: str) -> str:
-    """Return the XML that defines a paragraph style."""
     indent = f'<w:ind w:firstLine="{twips(10)}"/>' if look.align == "both" else ""
     level = "" if look.level is None else f'<w:outlineLvl w:val="{look.level}"/>'
     fonts = " ".join(f'w:{kind}="{LETTERS}"' for kind in ("ascii", "hAnsi", "eastAsia", "cs"))
@@ -61,7 +60,6 @@ def paragraph(look: WordStyle, content: str, settings: str = "") -> str:
 
 
 def line(look: WordStyle, text: str, settings: str = "") -> str:
-    """Return a paragraph of plain text."""
     return paragraph(look, runs(((text, ""),)), settings)
 
 
@@ -73,18 +71,15 @@ def rule(room: float, length: float) -> str:
 
 
 def cell(content: str, width: float, settings: str = "") -> str:
-    """Return a table's cell of this width around the XML `content`."""
     size = f'<w:tcW w:w="{twips(width)}" w:type="dxa"/>'
     return f"<w:tc><w:tcPr>{size}{settings}</w:tcPr>{content}</w:tc>"
 
 
 def row_of(cells: Iterable[str], settings: str) -> str:
-    """Return a table's row from the XML of its cells."""
     return f"<w:tr><w:trPr>{settings}</w:trPr>{''.join(cells)}</w:tr>"
 
 
 def row(contents: Iterable[str], widths: Sequence[float]) -> str:
-    """Return a row that no page break splits, from the content and width of each cell."""
     return row_of((cell(*entry) for entry in zip(contents, widths, strict=True)), "<w:cantSplit/>")
 
 

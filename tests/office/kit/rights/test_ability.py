@@ -76,7 +76,8 @@ class Council(Workshop):
         values = {"day": self.today + WEEK, "starts": "08:00", "ends": "11:00", "place": "Trụ sở"}
         values |= {"kind": "regular", "points": "", "note": ""}
         with self.change() as tx:
-            return schedule.plan(tx, values | {"person": person, "host": "Bà Ngà"}, "once", None)[0]
+            new = schedule.NewDay(**values, person=person, host="Bà Ngà")
+            return schedule.plan(tx, new, "once", None)[0]
 
 
 def offered(user, path: str) -> list[str]:
@@ -124,7 +125,7 @@ def test_a_suspended_delegate_is_no_deputy_and_no_host_and_gets_no_link(council)
     with council.change() as tx:
         assert with_deputies(tx.connection, NGA, tx.now) == []
     with pytest.raises(UserError, match="refused_suspended"), council.change() as tx:
-        appointments.appoint(tx, appointments.DEPUTY, named)
+        appointments.appoint(tx, appointments.NewDeputy(**named))
     with pytest.raises(UserError, match="refused_suspended"):
         council.plan_reception(NGA)
 
