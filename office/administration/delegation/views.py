@@ -1,7 +1,4 @@
-"""List, add and change the members of the delegation.
-
-The delegation is the province's members of the National Assembly, whom the same Office serves.
-"""
+"""List, add and change the members of the delegation."""
 
 from functools import partial
 from itertools import count
@@ -15,7 +12,7 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.administration.delegation.forms import TITLES, MemberForm
 from office.council.roster.queries import members_on, seniority
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.council.units.queries import accounts_by_name
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
@@ -53,7 +50,6 @@ def index(request: PageRequest) -> Response:
 
 
 def member(request: PageRequest) -> Response:
-    """Show the form that adds or edits a member, or save it."""
     new_accounts: list[accounts.NewAccount] = []
     if save_form(request, partial(_form, request), partial(_save, request, new_accounts)):
         if new_accounts:
@@ -96,7 +92,6 @@ def _edited(request: PageRequest, connection: Connection) -> HeldPost | None:
 
 
 def _form(request: PageRequest, connection: Connection) -> MemberForm:
-    """Return the form for editing the member in the URL, or else for adding one."""
     if held := _edited(request, connection):
         position = "deputy" if seniority(held)[1] else held.rank
         form = MemberForm(
@@ -128,14 +123,10 @@ def _save(
     request: PageRequest, new_accounts: list[accounts.NewAccount], tx: Change, form: MemberForm
 ) -> int:
     """Update or add a post, and return its id. A new person's account goes into `new_accounts`."""
-    values = {
-        "title": TITLES[form.position.data],
-        "rank": "member" if form.position.data == "member" else "head",
-        "first_day": form.first_day.data,
-        "last_day": form.last_day.data,
-    }
+    title, rank = TITLES[form.position.data], "member" if form.position.data == "member" else "head"
+    first, last = form.first_day.data, form.last_day.data
     if held := _edited(request, tx.connection):
-        tx.update(post, held.id, **values)
+        tx.update(post, held.id, title=title, rank=rank, first_day=first, last_day=last)
         return held.id
     person = form.person.data
     if not person:
@@ -150,4 +141,5 @@ def _save(
         new_accounts.append(
             accounts.NewAccount(person=person, name=form.name.data, is_delegate=True)
         )
-    return appoint(tx, POST, values | {"unit": delegation_unit(tx.connection), "person": person})
+    unit_id = or_404(delegation_unit(tx.connection))
+    return appoint(tx, NewPost(unit_id, person, title, rank, first, last))

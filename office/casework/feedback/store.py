@@ -1,13 +1,8 @@
-"""Loads and changes cases and their steps, answers, photos and reporters.
-
-A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
-history. The centre is the staff who screen reports and check the answers. The lead is the body
-(agency) that must answer. A link is a secret URL that opens one case without an account.
-"""
+"""Loads and changes cases and their steps, answers, photos and reporters."""
 
 from datetime import date, timedelta
 from math import cos, radians
-from typing import Any
+from typing import TypedDict, Unpack
 
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Select, func, select
@@ -46,7 +41,6 @@ NEAR_METRES, NEAR_DAYS, MOST_NEAR = 150, timedelta(days=30), 200
 
 
 def overdue(today: date) -> ColumnElement[bool]:
-    """Return the SQL condition for open cases whose clock has run past their deadline."""
     return IS_OPEN & (cases.c.due < func.coalesce(cases.c.stopped_on, today))
 
 
@@ -68,7 +62,6 @@ def get_reporter(connection: Connection, id: int) -> Reporter:
 
 
 def list_steps(connection: Connection, case_id: int) -> list[CaseStep]:
-    """Return a case's steps, oldest first."""
     query = select(steps).filter_by(feedback=case_id).order_by(steps.c.id)
     history, lead = [], ""
     for step in fetch_all(connection, CaseStep, query):
@@ -140,13 +133,56 @@ def list_nearby(
     return sorted(nearby, key=lambda entry: entry[0])
 
 
-def amend(tx: Change, case_id: int, /, **values: Any) -> None:
+class CaseColumns(TypedDict, total=False):
+    """The columns that may change after a case is received."""
+
+    kind: str
+    title: str
+    text: str
+    public: bool
+    commune: int | None
+    place: str
+    village: str
+    lat: float | None
+    lon: float | None
+    public_place: bool | None
+    people: int
+    received_at: int
+    received_on: date
+    state: str
+    reason: str
+    remark: str
+    same_as: int | None
+    urgent: bool
+    body: str
+    unit: int | None
+    person: str
+    first_due: date
+    due: date
+    asked_due: date | None
+    stopped_on: date | None
+    done_on: date | None
+    published_on: date | None
+    extended: bool
+    proven: bool
+    verdict: str
+    rating: int | None
+    reopened_on: date | None
+    last_step: str
+    moved_on: date
+    own_urgent: bool | None
+    own_first_due: date | None
+    own_due: date | None
+    was_same_as: int | None
+
+
+def amend(tx: Change, case_id: int, /, **values: Unpack[CaseColumns]) -> None:
     """Update a case's columns and the columns derived from them.
 
     A lead body that loses the case also loses its links to it.
     """
     before = get_case(tx.connection, case_id).as_dict()
-    after = before | values
+    after = {**before, **values}
     tx.update(cases, case_id, **values, **derived_values(cases, after))
     reassigned = (after["body"], after["unit"]) != (before["body"], before["unit"])
     if reassigned or values.get("state") in UNCOUNTED:
@@ -154,10 +190,17 @@ def amend(tx: Change, case_id: int, /, **values: Any) -> None:
 
 
 def take_step(
-    tx: Change, case_id: int, step: Step, text: str = "", day: date | None = None, /, **values: Any
+    tx: Change,
+    case_id: int,
+    step: Step,
+    text: str = "",
+    day: date | None = None,
+    /,
+    **values: Unpack[CaseColumns],
 ) -> FeedbackCase:
     """Update a case, add the step to its history, and return the updated case."""
-    amend(tx, case_id, **values, last_step=step, moved_on=today_of(tx))
+    values["last_step"], values["moved_on"] = step, today_of(tx)
+    amend(tx, case_id, **values)
     case = get_case(tx.connection, case_id)
     payload = {"actor": tx.by.actor, "body": case.body, "text": text, "day": day}
     tx.insert(steps, feedback=case_id, at=tx.now, step=step, **payload)
@@ -177,5 +220,4 @@ def has_step(connection: Connection, case_id: int, step: Step) -> bool:
 
 
 def today_of(tx: Change) -> date:
-    """Return the local day on which a change is made."""
     return localtime(tx.now).date()

@@ -1,8 +1,4 @@
-"""Stores and sends the scans of letters and the recordings of visits, sealed with their names.
-
-To seal is to encrypt. A protected scan belongs to a writer whose identity is secret: opening it
-needs a permit and a reason, and is logged as a "look".
-"""
+"""Stores and sends the scans of letters and the recordings of visits, sealed with their names."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -56,8 +52,6 @@ class StoredScan(Record, frozen=True):
 
 
 class ListedScan(NamedTuple):
-    """A scan as a page shows it."""
-
     id: int
     name: str  # empty where it may not be shown
     type: str
@@ -101,7 +95,6 @@ def scans_of(
 
 
 def add(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
-    """Attach the uploaded files to the letter or visit in the URL."""
     id = owner.load(request.db, request, KEEP).id
     if not request.uploads or not all(entry.content for entry in request.uploads):
         raise UserError("files.empty")
@@ -146,7 +139,6 @@ def take_over(tx: Change, settings: Settings, letter: int, digest: str, name: st
 def attach(
     tx: Change, settings: Settings, letter: int, content: bytes, name: str, type: str
 ) -> None:
-    """Seal a file and add it to a letter's scans, inside a change that is already open."""
     key = key_of(settings)
     sealed = BytesIO(key.seal(content))
     info = kept.inspect_file(sealed, tx.now)
@@ -168,13 +160,11 @@ def attach(
 def find_by_prefix(
     connection: Connection, settings: Settings, letter: int, prefix: str
 ) -> list[StoredScan]:
-    """Return a letter's scans whose names begin with a prefix."""
     key, rows = key_of(settings), fetch_all(connection, StoredScan, LETTER.files(letter))
     return [scan for scan in rows if _name(key, scan).startswith(prefix)]
 
 
 def has_content(connection: Connection, settings: Settings, letter: int, content: bytes) -> bool:
-    """Return whether one of a letter's scans has exactly this content."""
     key = key_of(settings)
     alike = fetch_all(connection, StoredScan, LETTER.files(letter).filter_by(size=len(content)))
     return any(key.unseal(kept.read_stored_file(settings, scan.file)) == content for scan in alike)
@@ -185,11 +175,14 @@ def sealed_name(key: Key, name: str) -> bytes:
     return key.seal(name.encode().ljust(NAME_BYTES))
 
 
-def enter(tx: Change, owner: ScanOwner, id: int, **facts: object) -> None:
+def enter(
+    tx: Change, owner: ScanOwner, id: int, *, file: str, name: bytes, type: str, size: int
+) -> None:
     """Add the row of a stored file to a letter or visit, unless that has too many already."""
     if len(_list_present(tx.connection, owner, id)) >= MAX_ATTACHMENTS:
         raise UserError("files.too_many_attached", limit=MAX_ATTACHMENTS)
-    tx.insert(owner.table, **{owner.column: id}, added_at=tx.now, removed=False, **facts)
+    row = {owner.column: id, "file": file, "name": name, "type": type, "size": size}
+    tx.insert(owner.table, **row, added_at=tx.now, removed=False)
 
 
 def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
@@ -219,7 +212,6 @@ def send_or_remove(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
 
 
 def _list_present(connection: Connection, owner: ScanOwner, id: int) -> list[StoredScan]:
-    """Return the scans of a letter or visit that have not been removed."""
     return fetch_all(connection, StoredScan, owner.files(id).filter_by(removed=False))
 
 
@@ -227,12 +219,12 @@ def _send(request: PageRequest, key: Key, scan: StoredScan, name: str) -> Respon
     """Send a scan decrypted. A PDF or JPEG is first checked for viruses, if there is a scanner."""
     settings = request.site.auth.settings
     try:
-        with store_errors():  # the first piece now, while a page can still say what is wrong
-            pieces = decrypt_file(key, open_store(settings).read(kept.storage_key(scan.file)))
+        with store_errors():  # the first chunk now, while a page can still say what is wrong
+            chunks = decrypt_file(key, open_store(settings).read(kept.storage_key(scan.file)))
             if scan.type in ("pdf", "jpg") and viruses.scanner_socket(settings):
                 # It may be a citizen's own file, taken over from the portal.
-                return download(request, viruses.scan_on_opening(settings, b"".join(pieces)), name)
-            return download(request, chain([next(pieces)], pieces), name)
+                return download(request, viruses.scan_on_opening(settings, b"".join(chunks)), name)
+            return download(request, chain([next(chunks)], chunks), name)
     except ValueError:
         raise UserError("letters.other_key") from None
 

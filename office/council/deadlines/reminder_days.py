@@ -2,7 +2,7 @@
 
 A step is a number of days after a deadline, or before it if negative.
 
-A body is an authority that owes some work. `works` says whether a day is a working day.
+`works` says whether a day is a working day.
 """
 
 import re

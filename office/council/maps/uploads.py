@@ -1,7 +1,4 @@
-"""Takes in an uploaded map or file of outlines, which replaces the one before.
-
-The map is a PMTiles archive of streets. The outlines are the borders of the communes, as GeoJSON.
-"""
+"""Takes in an uploaded map or file of outlines, which replaces the one before."""
 
 from itertools import chain
 from typing import IO, Any
@@ -97,8 +94,8 @@ def _rows(result: dict[int, Rings]) -> list[dict[str, Any]]:
 
 
 def _take_in(job: Job[UploadArgs]) -> Outcome | None:
-    arrival = Arrival()
-    return upload_job(TAKE_IN.name, arrival.receive, arrival.screen).run(job)
+    upload = Arrival()
+    return upload_job(TAKE_IN.name, upload.receive, upload.screen).run(job)
 
 
 TAKE_IN = JobKind("maps.taking_in", _take_in, args=UploadArgs)

@@ -1,9 +1,4 @@
-"""The list of bodies with their heads, and the bodies and heads that are proposed.
-
-A body is an organ such as a committee or the Office. Proposed bodies are the usual ones that this
-council lacks. A proposed head is a delegate whose free-text title says that they lead a body, while
-the recorded posts do not.
-"""
+"""The list of bodies with their heads, and the bodies and heads that are proposed."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -26,7 +21,7 @@ from office.council.roster.bodies import (
 from office.council.roster.operations import end_post, get_or_create_unit
 from office.council.roster.permissions import KEEPERS
 from office.council.roster.queries import seniority
-from office.council.units.appointments import POST, appoint
+from office.council.units.appointments import NewPost, appoint
 from office.council.units.register import UNITS
 from office.kit.acts import get_action_summary, run_idempotent
 from office.kit.changes import Change
@@ -74,8 +69,6 @@ def index(request: PageRequest) -> Response:
 
 
 def add_bodies(request: PageRequest) -> Response:
-    """Add those of the missing usual bodies that the user has ticked."""
-
     def work(tx: Change) -> bool:
         for body in missing_bodies(tx.connection, current_profile(), request.today):
             if body.name in request.form_lists.get("body", []):
@@ -87,8 +80,6 @@ def add_bodies(request: PageRequest) -> Response:
 
 
 def appoint_heads(request: PageRequest) -> Response:
-    """Appoint those of the proposed heads that the user has ticked."""
-
     def work(tx: Change) -> bool:
         for head in _heads(tx.connection, request.today):
             if f"{head.unit}:{head.person}" in request.form_lists.get("head", []):
@@ -100,7 +91,6 @@ def appoint_heads(request: PageRequest) -> Response:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each body whose posts disagree with a delegate's title about its head."""
     if not request.user.may(KEEPERS):
         return
     disputed = disputed_heads(request.db, request.today)
@@ -119,7 +109,6 @@ def _heads(connection: Connection, day: date) -> list[ProposedHead]:
 
 
 def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
-    """Give somebody the post from a day on, and end it for those whom they replace."""
     lasting = post.c.last_day.is_(None) | (post.c.last_day >= day)
     query = select(post).filter_by(unit=head.unit, rank="head").where(lasting)
     head_posts = fetch_all(tx.connection, HeldPost, query)
@@ -128,5 +117,4 @@ def _appoint_head(tx: Change, head: ProposedHead, day: date) -> None:
             end_post(tx, held, day)
             leave_posts(tx, held.person, day)
     if not any(held.person == head.person and held.title == head.title for held in head_posts):
-        values = {"unit": head.unit, "person": head.person, "title": head.title}
-        appoint(tx, POST, {**values, "rank": "head", "first_day": day})
+        appoint(tx, NewPost(head.unit, head.person, head.title, "head", day))

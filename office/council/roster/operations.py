@@ -1,9 +1,4 @@
-"""Write terms and mandates. A change applies from a day, and leaves the days before it alone.
-
-A mandate is one person's time in office as a delegate within one term. Its details are dated facts,
-such as the delegate's free-text title. A post is a position in a unit, such as a committee or a
-group of delegates.
-"""
+"""Write terms and mandates. A change applies from a day, and leaves the days before it alone."""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -78,7 +73,6 @@ def _move_boundary(
 
 
 def dated_rows(tx: Change, term: Term) -> list[tuple[Table, _Dated]]:
-    """Return a term as it is stored, with its mandates, posts, suspensions and details."""
     connection = tx.connection
     stored = Term(*connection.execute(select(terms).filter_by(id=term.id)).one())
     rows: list[tuple[Table, _Dated]] = [(terms, stored)]
@@ -220,7 +214,6 @@ def _mandate_on(tx: Change, person: str, day: date) -> Mandate:
 
 
 def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> None:
-    """Give one of a mandate's details a value from a day on."""
     key = {"mandate": mandate, "field": field, "first_day": day}
     tx.update_or_insert(details, key, value=value)
 

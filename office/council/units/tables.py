@@ -1,7 +1,4 @@
-"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`.
-
-A merger's heir is the unit that takes over from the merged one.
-"""
+"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`."""
 
 from datetime import date
 
@@ -22,7 +19,8 @@ mergers = Table(
     sqlite_autoincrement=True,
 )
 
-# By name, because a ministry is not a unit. A migration of `office.casework.petitions.sending` creates it.
+# By name, because a ministry is not a unit. A migration of `office.casework.petitions.sending`
+# creates it.
 contacts = Table(
     "petition_contact",
     office,
@@ -34,8 +32,6 @@ contacts = Table(
 
 
 class DeputyAppointment(Record, frozen=True):
-    """The days on which a person stands in for the holder of a post."""
-
     stored_in = deputy
 
     id: int
@@ -46,8 +42,6 @@ class DeputyAppointment(Record, frozen=True):
 
 
 class Merger(Record, frozen=True):
-    """The merger of a unit into its heir."""
-
     stored_in = mergers
 
     id: int

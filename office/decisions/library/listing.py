@@ -1,8 +1,4 @@
-"""Lists acts and search results as dictionaries, for the command line to print.
-
-A passage is a stored piece of an act's text, at most one article long. A relation is what one act
-does to another, such as amending or repealing it.
-"""
+"""Lists acts and search results as dictionaries, for the command line to print."""
 
 from datetime import date
 from typing import Any
@@ -45,7 +41,6 @@ def list_acts(office: Engine, settings: Settings) -> list[dict[str, Any]]:
 
 
 def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[dict[str, Any]]:
-    """Search the library, and return the passages in order of rank."""
     question = read_question(raw_query)
     with office.connect() as connection:
         found = search_passages(connection, question, LISTED, settings, patient=True)
@@ -65,7 +60,6 @@ def list_passages(office: Engine, settings: Settings, raw_query: str) -> list[di
 
 
 def _describe(act: Act, status: str) -> dict[str, Any]:
-    """Return the fields that both listings give of an act."""
     return {
         "key": act.key,
         "file": act.file_name,
@@ -78,7 +72,6 @@ def _describe(act: Act, status: str) -> dict[str, Any]:
 
 
 def _relation(relation: Relation) -> dict[str, Any]:
-    """Return the fields that the listing gives of a relation."""
     return {
         "kind": _NAMES.get(relation.kind, relation.kind),
         "kind_label": text(terminal_language(), f"resolutions.kind_{relation.kind}"),

@@ -1,9 +1,4 @@
-"""Stores the relations that were read from an act's text, for a clerk to decide.
-
-A relation is what one act does to another, such as amending or repealing it. It is a row of
-`links`, and stays a proposal until a clerk confirms it. The reader is the parser of acts; an
-earlier reader is that of an older release.
-"""
+"""Stores the relations that were read from an act's text, for a clerk to decide."""
 
 from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING, NamedTuple
@@ -115,7 +110,6 @@ def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
 
 
 def _is_as_read(connection: Connection, id: int) -> bool:
-    """Return whether a relation was read from the text and nobody has corrected it."""
     if not connection.scalar(select(_WAS_READ).select_from(links).where(links.c.id == id)):
         return False
     edits = ((edit.before, edit.after) for edit in history(connection, links, id))
@@ -141,7 +135,6 @@ def _load_stored(connection: Connection, key: str) -> Iterator[_StoredRelation]:
 
 
 def _insert(tx: Change, key: str, relation: ProposedRelation) -> None:
-    """Store a proposed relation with the passage from which it was read."""
     to = cited_reference(relation.citation)
     id = tx.insert(
         links,

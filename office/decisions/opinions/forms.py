@@ -1,7 +1,7 @@
 """The form in which a clerk writes an opinion form.
 
-An opinion form is a question that the office sends to all delegates. `most` is how many options one
-person may choose, and `proposed` how many of the most chosen the result proposes.
+`most` is how many options one person may choose, and `proposed` how many of the most chosen the
+result proposes.
 """
 
 import re
@@ -9,12 +9,11 @@ from datetime import date, datetime
 from typing import Any
 
 from hub.clock import localtime
-from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.decisions.opinions.rules import Inquiry
-from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+from office.kit.forms.hour_field import HourField
 
 MOST_OPTIONS = 30
 
@@ -33,18 +32,7 @@ class OptionsField(LongTextField):
         return options
 
     def format(self, value: Any) -> str:
-        """Return the options as the field shows them, one on each line."""
         return "\n".join(value or ())
-
-
-class HourField(Field):
-    """A time of day, which is stored as `HH:MM`."""
-
-    def parse(self, raw_value: str) -> str:
-        try:
-            return to_iso_datetime("2000-01-01", raw_value)[-5:]
-        except UserError as error:
-            raise Invalid(self, error.reason, typed=raw_value[:40]) from None
 
 
 class InquiryForm(Form):
@@ -54,20 +42,17 @@ class InquiryForm(Form):
     most = NumberField("opinions.most", default=1)
     proposed = NumberField("opinions.proposed")
     day = DateField("opinions.day", required=True)
-    hour = HourField("opinions.hour", default="17:00")
+    hour = HourField("opinions.hour", default="17:00", width=3)
 
     def validate_most(self, field: Field) -> None:
-        """Refuse a limit below one or above the number of options."""
         if not 1 <= field.data <= max(len(self.options.data), 1) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def validate_proposed(self, field: Field) -> None:
-        """Refuse to propose more options than there are."""
         if field.data > len(self.options.data) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def row(self) -> dict[str, object]:
-        """Return the column values of `forms` for what was typed."""
         typed = dict(self.data)
         deadline = deadline_of(typed.pop("day"), typed.pop("hour"))
         numbers = {"deadline": deadline, "proposed": typed["proposed"] or 0}
@@ -81,7 +66,6 @@ def deadline_of(day: date, hour: str) -> int:
 
 
 def as_typed(inquiry: Inquiry) -> dict[str, object]:
-    """Return the values that fill `InquiryForm` for a stored form."""
     then = localtime(inquiry.deadline)
     plain = {name: getattr(inquiry, name) for name in ("question", "about", "options", "most")}
     return plain | {

@@ -1,8 +1,4 @@
-"""Opinion forms on the to-do page ("Việc hôm nay").
-
-A delegate has forms to answer. The office has results to pass on: to submit to the council's
-leaders, or to share with all who were asked.
-"""
+"""Opinion forms on the to-do page ("Việc hôm nay")."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -26,7 +22,6 @@ def today(request: PageRequest) -> list[Todo]:
 
 
 def _to_answer(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each open form that the user has yet to answer."""
     t, person = partial(text, request.user.language), request.session.person
     answered = queries.answered_by(request.db, person)
     for inquiry in queries.inquiries(
@@ -42,7 +37,6 @@ def _to_answer(request: PageRequest) -> Iterator[Todo]:
 
 
 def _to_pass_on(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each sent form whose result is neither submitted nor shared."""
     t = partial(text, request.user.language)
     not_passed_on = forms.c.submitted_at.is_(None), forms.c.shared_at.is_(None)
     query = select(*forms.c["id", "question", "deadline"]).where(queries.SENT, *not_passed_on)

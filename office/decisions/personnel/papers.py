@@ -1,9 +1,4 @@
-"""Words the confirming resolution and the request for ratification.
-
-A decision is what one vote decided about one person, such as an election to a post. The council
-confirms it in a resolution. A request for ratification asks a higher authority to approve it. To
-relieve somebody is to remove them from a post.
-"""
+"""Words the confirming resolution and the request for ratification."""
 
 from collections.abc import Collection, Sequence
 
@@ -28,7 +23,7 @@ def council_of(session: Session) -> str:
     return session.council.replace("HĐND", say("resolutions.council"))
 
 
-def subject_of(decisions: Sequence[Decision], elected: str) -> str:
+def topic_of(decisions: Sequence[Decision], elected: str) -> str:
     """Return a phrase for what was decided about which posts, without names.
 
     `elected` is the verb to use for an election.
@@ -41,7 +36,7 @@ def subject_of(decisions: Sequence[Decision], elected: str) -> str:
 
 
 def resolution_title(decisions: Sequence[Decision]) -> str:
-    return say("personnel.paper_about", subject=subject_of(decisions, say("personnel.confirming")))
+    return say("personnel.paper_about", subject=topic_of(decisions, say("personnel.confirming")))
 
 
 def compose_resolution(meeting: Meeting, vote: str, secret: Collection[str]) -> Official | None:
@@ -90,13 +85,13 @@ def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) 
     )
 
 
-def request_subject(request: RatificationRequest) -> str:
+def request_topic(request: RatificationRequest) -> str:
     """Return a phrase for what a request asks to ratify: the actions and their posts."""
-    return subject_of(request.decisions, say("personnel.verb_elect"))
+    return topic_of(request.decisions, say("personnel.verb_elect"))
 
 
 def request_title(request: RatificationRequest) -> str:
-    return say("personnel.request_title", subject=request_subject(request)).strip()
+    return say("personnel.request_title", subject=request_topic(request)).strip()
 
 
 def request_facts(business: PersonnelBusiness, request: RatificationRequest) -> str:
@@ -150,13 +145,11 @@ def _unconfirmed_posts(business: PersonnelBusiness, request: RatificationRequest
 
 
 def _bases(session: Session) -> tuple[str, str]:
-    """Return the two legal grounds that each paper cites."""
     council = council_of(session)
     return say("personnel.paper_basis_law"), say("personnel.paper_basis_rules", council=council)
 
 
 def _verb(decision: Decision) -> str:
-    """Return the words for a decision's action, to be followed by its post."""
     verb = say(f"personnel.verb_{decision.action}")
     has_noun = decision.office is Office.DELEGATE or decision.action is Action.RESIGN
     return verb if has_noun else say("personnel.verb_of_post", verb=verb)
@@ -190,7 +183,6 @@ def _with_term(session: Session, decision: Decision) -> str:
 
 
 def _article(meeting: Meeting, decision: Decision) -> str:
-    """Return the article of a resolution that states one decision."""
     values = {"post": _with_term(meeting.session, decision), "who": _who(meeting, decision)}
     if decision.action is Action.ELECT:
         return say("personnel.paper_elected", **values)

@@ -1,10 +1,4 @@
-"""A session's personnel business by agenda item, with what the office has done about it.
-
-A decision is what one vote decided about one person, such as an election to a post. It stands until
-its result is annulled or replaced, and has then fallen. Some must be ratified by a higher
-authority. The roster is the office's list of delegates and their posts. A personnel file is the
-papers that the law requires for such a vote, and the dossier is an item's stored documents.
-"""
+"""A session's personnel business by agenda item, with what the office has done about it."""
 
 from dataclasses import dataclass, field
 from datetime import date
@@ -43,8 +37,6 @@ IN_DOSSIER = {Kind.SUBMISSION: "submission", Kind.DRAFT_RESOLUTION: "draft"}
 
 
 class Answer(NamedTuple):
-    """An authority's answer to a request for ratification, about one person."""
-
     ratified: bool
     document: str
     day: str
@@ -109,7 +101,6 @@ class Matter:
 
     @property
     def key(self) -> str:
-        """The name of the matter in addresses."""
         return matter_key(self.item)
 
     def subject_of(self, filing: Filing) -> Subject:
@@ -217,7 +208,6 @@ class PersonnelBusiness:
         return found
 
     def _load_matters(self, connection: Connection) -> list[Matter]:
-        """Return a matter for each item that announces personnel business or has decisions."""
         titles = {item.id: item.title for item in self._items}
         announced = (
             item.id
@@ -238,7 +228,6 @@ class PersonnelBusiness:
         return matters
 
     def _add_resolutions(self, connection: Connection, matter: Matter) -> None:
-        """Fill in a matter's filed drafts, the items that can take one, and what needs one."""
         items = {item.id: item for item in self._items}
         standing = {decision.key for decision in matter.decisions}
         query = select(filings).filter_by(session=self.number, source=matter.item)
@@ -286,7 +275,6 @@ class PersonnelBusiness:
             ]
 
     def _parts(self, connection: Connection, matter: Matter) -> list[Part]:
-        """Return the parts that a matter's personnel file needs or may have."""
         if not matter.item:
             return []
         titles = [

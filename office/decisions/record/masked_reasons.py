@@ -1,4 +1,4 @@
-"""Masks private details in the reasons that may leave the office, and in the minutes' lines.
+"""Masks private details in the reasons that may leave the office, and in the minutes' paragraphs.
 
 The journal cannot be reworded, so the portal and the ordinary archive get these masked copies.
 """
@@ -9,20 +9,18 @@ from msgspec import Struct
 from msgspec.structs import asdict, replace
 
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.text.privacy.private_details import mask_private
 
 REASONS = ("reason", "repeat_reason")
 
 
 def masked_account(account: Account) -> Account:
-    """Return an account with the private details in its reasons masked."""
     reopenings = {number: mask_private(reason) for number, reason in account.reopenings.items()}
     return replace(account, export=mask_reasons(account.export), reopenings=reopenings)
 
 
 def mask_reasons[T](value: T) -> T:
-    """Return an event or an export with the private details in its reasons masked."""
     result: Any = value
     if isinstance(value, Struct):
         result = replace(value, **mask_reasons(asdict(value)))
@@ -36,7 +34,14 @@ def mask_reasons[T](value: T) -> T:
     return result  # type: ignore[no-any-return]
 
 
-def masked_line(line: DraftLine) -> DraftLine:
-    """Return a line with its private details masked. One that held any loses its formatting."""
-    words = mask_private(line.text)
-    return line if words == line.text else replace(line, text=words, bold=(), runs=(), inset=None)
+def masked_paragraph(paragraph: DraftParagraph) -> DraftParagraph:
+    """Return a paragraph with its private details masked.
+
+    One that held any loses its formatting.
+    """
+    words = mask_private(paragraph.text)
+    return (
+        paragraph
+        if words == paragraph.text
+        else replace(paragraph, text=words, bold=(), runs=(), inset=None)
+    )

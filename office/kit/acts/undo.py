@@ -1,8 +1,4 @@
-"""Summarize and undo a form action.
-
-An action is all that one submission of a form did, and `key` identifies that submission. It
-consists of one or more changes, which are transactions recorded in the change log.
-"""
+"""Summarize and undo a form action."""
 
 from collections.abc import Callable
 from typing import NamedTuple

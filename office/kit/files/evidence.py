@@ -34,7 +34,6 @@ class Evidence(Struct, frozen=True):
     table: Table
 
     def of(self, connection: Connection, ids: Iterable[int]) -> list[AttachedFile]:
-        """Return the attachments of some rows, with their size and type."""
         query = select(attachments, files).join(files).filter(attachments.c.removed_at.is_(None))
         query = query.where(self._attached_to(ids)).order_by(attachments.c.id)
         return fetch_all(connection, AttachedFile, query)

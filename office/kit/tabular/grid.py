@@ -60,6 +60,5 @@ class Grid(Struct, frozen=True, kw_only=True):
 
 
 def column_letter(column: int) -> str:
-    """Return a column's spreadsheet letters, such as `AB`."""
     before, last = divmod(column, 26)
     return (column_letter(before - 1) if before else "") + chr(ord("A") + last)

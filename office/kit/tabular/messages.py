@@ -20,7 +20,6 @@ def format_location(problem: Problem | Question, language: str) -> str:
 
 
 def format_problem(problem: Problem, language: str) -> str:
-    """Return a problem's message."""
     defaults: dict[str, str | int] = {"sheet": problem.sheet, "cell": problem.cell, "value": ""}
     values = {**defaults, **problem.values}
     if kind := problem.values.get("kind"):
@@ -29,5 +28,4 @@ def format_problem(problem: Problem, language: str) -> str:
 
 
 def format_severity(problem: Problem, language: str) -> str:
-    """Return the label of a problem's severity."""
     return text(language, f"office.import.severity_{problem.severity}")

@@ -1,9 +1,7 @@
-"""Builds calendar entries for sessions, bodies' meetings and lines added by hand.
+"""Builds calendar entries for sessions, bodies' meetings and entries added by hand.
 
-A body is a group that holds meetings, such as the Standing Committee or a committee. A line is an
-entry that the Office typed into the weekly schedule. An outline is the cached summary of a session
-or meeting; only those are read, so that no journal is replayed. The actor is the person whose
-calendar it is.
+An outline is the cached summary of a session or meeting; only those are read, so that no journal is
+replayed.
 """
 
 from collections.abc import Iterator
@@ -30,7 +28,7 @@ from office.kit.search.sources import joined
 from office.planning.calendars.paths import LINES, PATH, home_of
 from office.planning.calendars.permissions import KEEP
 from office.planning.calendars.rules import DAY, overlaps
-from office.planning.calendars.tables import ScheduleLine, lines
+from office.planning.calendars.tables import ManualEntry, lines
 from office.planning.convening.tables import issues
 from office.planning.invitations.calendar_file import event_key
 from office.planning.invitations.paths import MEETINGS, OWN
@@ -52,19 +50,18 @@ class MeetingEntry(CalendarEntry, frozen=True, kw_only=True):
     status: tuple[str, str] | None  # a kind of the macro `state`, and a catalogue key
 
 
-class VersionedLine(ScheduleLine, frozen=True):
-    """A line with its version, by which calendar apps notice a change."""
+class VersionedEntry(ManualEntry, frozen=True):
+    """An entry with its version, by which calendar apps notice a change."""
 
     version: int
 
 
 def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield the sessions, meetings and added lines within a query's days."""
     names = accounts.names(query.site.auth)
     yield from _sessions(connection, query, names)
     yield from _meetings(connection, query, names)
     yield from _cancelled_meetings(connection, query)
-    yield from _lines(connection, query)
+    yield from _manual_entries(connection, query)
 
 
 def is_invited(entry: CalendarEntry) -> bool:
@@ -75,8 +72,8 @@ def is_invited(entry: CalendarEntry) -> bool:
     return entry.mine or (isinstance(entry, MeetingEntry) and entry.invited)
 
 
-def line_key(line: int) -> str:
-    return f"line-{line}"
+def manual_key(manual: int) -> str:
+    return f"line-{manual}"
 
 
 def dated_sittings(outline: Outline) -> list[Sitting]:
@@ -111,7 +108,6 @@ def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
 
 
 def _chair(outline: Outline, names: dict[str, str]) -> str:
-    """Return the name of who presides over a meeting, or ""."""
     chairs = [person for person, roles in outline.roles.items() if Role.PRESIDING in roles]
     return names.get(chairs[0], "") if chairs else ""
 
@@ -119,7 +115,6 @@ def _chair(outline: Outline, names: dict[str, str]) -> str:
 def _sessions(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
-    """Yield an entry for each sitting of a council's session."""
     plenary = query.site.sessions.schedule().plenary
     sent = connection.execute(select(issues.c.session, issues.c.uid, issues.c.sequence))
     notices = {row.session: row for row in sent}
@@ -151,7 +146,6 @@ def _sessions(
 def _meetings(
     connection: Connection, query: CalendarQuery, names: dict[str, str]
 ) -> Iterator[CalendarEntry]:
-    """Yield an entry for each meeting of a body."""
     announced = connection.execute(select(announcements.c.session, announcements.c.sequence))
     sequences = {row.session: row.sequence for row in announced}
     invited = select(invitations).filter_by(person=query.actor.person, withdrawn=False)
@@ -227,26 +221,25 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
         )
 
 
-def _lines(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
-    """Yield an entry for each line that was added by hand."""
+def _manual_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
     keeps = may(query.actor, KEEP, None)
     last_day = func.coalesce(lines.c.last_day, lines.c.day)
     in_period = select(lines, version_column(lines)).where(
         lines.c.day <= query.last, last_day >= query.first
     )
-    for line in fetch_all(connection, VersionedLine, in_period):
-        mine = query.actor.person in line.people
+    for manual in fetch_all(connection, VersionedEntry, in_period):
+        mine = query.actor.person in manual.people
         yield CalendarEntry(
-            key=line_key(line.id),
-            title=line.title,
-            starts=f"{line.day}T{line.starts}".removesuffix("T"),
-            ends=f"{line.last_day or line.day}T{line.ends}".removesuffix("T"),
-            place=line.place,
-            chair=line.chair,
-            attendees=line.attendees,
-            note=line.note,
-            sequence=line.version if mine else 0,
-            path=f"{LINES}/{line.id}",
+            key=manual_key(manual.id),
+            title=manual.title,
+            starts=f"{manual.day}T{manual.starts}".removesuffix("T"),
+            ends=f"{manual.last_day or manual.day}T{manual.ends}".removesuffix("T"),
+            place=manual.place,
+            chair=manual.chair,
+            attendees=manual.attendees,
+            note=manual.note,
+            sequence=manual.version if mine else 0,
+            path=f"{LINES}/{manual.id}",
             audience=Audience.COUNCIL,
             mine=mine,
             readable=keeps,

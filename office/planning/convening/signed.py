@@ -1,8 +1,4 @@
-"""Finds the signed notice that delegates may have.
-
-An issue is a session's convening notice as it was last sent to the delegates. An edition is the
-signed paper's entry in the outgoing register.
-"""
+"""Finds the signed notice that delegates may have."""
 
 from sqlalchemy import Connection
 
@@ -24,5 +20,5 @@ def signed_file(connection: Connection, issue: SentNotice) -> str | None:
     if edition is None or edition.state != State.ISSUED or paper.withheld or paper.outdated:
         return None
     # An earlier release's words cannot be compared, so they may name what is hidden by now.
-    hides = any(line.secret for line in issue.summons.lines)
+    hides = any(entry.secret for entry in issue.summons.lines)
     return None if hides and paper.stored.submitted_facts != paper.facts else edition.pdf

@@ -1,8 +1,4 @@
-"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it.
-
-The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
-it was last sent. A folder holds the documents of one agenda item.
-"""
+"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -53,9 +49,7 @@ BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class ItemStatus(NamedTuple):
-    """An item with its documents."""
-
-    line: AgendaLine
+    entry: AgendaLine
     day: date | None
     issued: int
     total: int
@@ -64,7 +58,6 @@ class ItemStatus(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the notice, the state of its documents, and whom it has reached."""
     context = get_session(request)
     roster = roster_of(context.meeting)
     issuing = load_chosen(request, outgoing.c.subject == f"{queries.SUBJECT}{context.number}")
@@ -140,7 +133,6 @@ def register(request: PageRequest) -> Response:
 
 
 def trial(request: PageRequest) -> Response:
-    """Queue a trial copy of the notice to the clerk's own address."""
     context, person = get_session(request), request.session.person
     address = addresses(request.db).get(person)
     if address is None:
@@ -153,7 +145,6 @@ def trial(request: PageRequest) -> Response:
 
 
 def details(request: PageRequest) -> Response:
-    """Show the form for the notice's number, date, signer and deadline for replies."""
     context = get_session(request)
     form = _details_form(request.db, request, context)
     return render(request, "convening/details.html", held=context, form=form)
@@ -187,16 +178,15 @@ def _details_form(
 
 
 def preview(request: PageRequest) -> Response:
-    """Show what a delegate will read."""
     context = get_session(request)
     summons = _require_draft(request.db, request, context)
-    papers = queries.papers_for_all(request.db, context.number, context.meeting)
+    documents = queries.documents_for_all(request.db, context.number, context.meeting)
     return render(
         request,
         "convening/preview.html",
         200,
         held=context,
-        **notice_context(request, summons, papers),
+        **notice_context(request, summons, documents),
     )
 
 
@@ -208,13 +198,13 @@ def as_file(request: PageRequest) -> Response:
         BLANK_DELEGATE,
     )
     summons = _require_draft(request.db, request, context)
-    papers = (
-        queries.papers_for_all(request.db, context.number, context.meeting)
+    documents = (
+        queries.documents_for_all(request.db, context.number, context.meeting)
         if to is BLANK_DELEGATE
-        else queries.papers_for(request.db, queries.as_delegate(person), context.number)
+        else queries.documents_for(request.db, queries.as_delegate(person), context.number)
     )
     result = make_file(
-        notice_docx, *docx_arguments(request.site.auth.settings, summons, to, papers)
+        notice_docx, *docx_arguments(request.site.auth.settings, summons, to, documents)
     )
     return download(request, result, FILE_NAME)
 
@@ -229,7 +219,7 @@ def copies(request: PageRequest) -> Response:
     recipients = [
         (
             delegate,
-            queries.papers_for(request.db, queries.as_delegate(delegate.id), context.number),
+            queries.documents_for(request.db, queries.as_delegate(delegate.id), context.number),
         )
         for delegate in roster
         if "all" in request.query
@@ -255,12 +245,11 @@ def _delivery(
 
 
 def notice_context(
-    request: PageRequest, summons: Summons, papers: queries.Papers
+    request: PageRequest, summons: Summons, documents: queries.VersionsByItem
 ) -> dict[str, object]:
-    """Return the values of the macro `notice`."""
     language = request.user.language
     facts, heading = values_of(summons, language, None), partial(event_heading, language)
-    return {"summons": summons, "papers": papers, "said": facts, "heading_of": heading}
+    return {"summons": summons, "documents": documents, "said": facts, "heading_of": heading}
 
 
 def draft(connection: Connection, request: PageRequest, context: SessionContext) -> Summons | None:
@@ -322,11 +311,11 @@ def _item_statuses(folders: list[Folder], summons: Summons, late: int | None) ->
     """Return the state of each item's documents. `late` is the days since they were due."""
     by_item = {folder.id: folder for folder in folders}
     days, statuses = {event.id: event.day for event in summons.events}, []
-    for line in summons.lines:
-        folder = by_item[line.item]
-        living = [paper for paper in folder.papers if paper.is_living]
-        counts = sum(paper.is_sent for paper in living), len(living)
+    for entry in summons.lines:
+        folder = by_item[entry.item]
+        living = [document for document in folder.documents if document.is_living]
+        counts = sum(document.is_sent for document in living), len(living)
         lacks, is_partial = folder.missing is not None, bool(partly_sent(living))
-        state = readiness(line, *counts, late, lacks=lacks, partial=is_partial)
-        statuses.append(ItemStatus(line, days.get(line.sitting), *counts, state, late))
+        state = readiness(entry, *counts, late, lacks=lacks, partial=is_partial)
+        statuses.append(ItemStatus(entry, days.get(entry.sitting), *counts, state, late))
     return statuses

@@ -1,7 +1,4 @@
-"""Every table of the report as a sheet of one workbook.
-
-A figure is a count of petitions, and a dimension is a column to count by.
-"""
+"""Every table of the report as a sheet of one workbook."""
 
 from functools import partial
 from typing import Any
@@ -26,7 +23,6 @@ WHOLES = {
 
 
 def sheets_of(figures: Figures) -> Sheets:
-    """Return headings and rows by the name of their sheet."""
     t = partial(text, figures.language)
     counts = [t("report.total"), *(result_label(figures.language, result) for result in RESULTS)]
     sums = figures.summary()
@@ -36,17 +32,16 @@ def sheets_of(figures: Figures) -> Sheets:
     heads = [t("report.figure"), t("report.number"), t("report.out_of")]
     sheets: Sheets = {t("report.summary"): (heads, summary)}
     for dimension in DIMENSIONS:
-        lines = figures.by(dimension)
-        lines.append(sum_of(lines, figures.language))
+        breakdown = figures.by(dimension)
+        breakdown.append(sum_of(breakdown, figures.language))
         rows = [
-            [line.label, line.total, *(line.counts[result] for result in RESULTS)] for line in lines
+            [row.label, row.total, *(row.counts[result] for result in RESULTS)] for row in breakdown
         ]
         sheets[t(f"report.by_{dimension}")] = [t(f"report.head_{dimension}"), *counts], rows
     return sheets
 
 
 def as_workbook(title: str, note: str, sheets: Sheets) -> bytes:
-    """Write sheets to an Excel file, each under the same title and note."""
     from office.kit.export import Export, as_sheets
 
     return as_sheets({name: Export(title, note, *sheet) for name, sheet in sheets.items()})

@@ -1,7 +1,6 @@
 """The council's earlier decisions, and an index that finds those on similar petitions.
 
-A decision is how a clerk classified a petition: the competent level of government, the policy area
-(field) and the agency that answers (body). A precedent is a decision on a similar text.
+A precedent is a decision on a similar text.
 """
 
 from collections import Counter, defaultdict
@@ -20,7 +19,7 @@ from office.casework.petitions.triage.bodies import CurrentBodies
 from office.casework.petitions.triage.phrases import TokenizedText
 
 LATEST = 1500  # about a term
-READ = 1000  # letters of a text; its subject is said by then
+READ = 1000  # letters of a text; its topic is said by then
 PER_PAIR, CANDIDATES = 30, 20  # these bound the work of one search
 ALIKE = 0.1  # of a petition's pairs of words, the rare ones counting most
 SAME = 0.7  # of the pairs of both texts
@@ -78,7 +77,6 @@ class DecisionIndex:
         self._by_topic: dict[tuple[str, str], dict[frozenset[str], Decision]] = defaultdict(dict)
 
     def add(self, decision: Decision) -> None:
-        """Index a decision by its pairs of words, its field and its level."""
         pairs, position = word_pairs(decision.text), len(self._entries)
         self._entries.append((decision, pairs))
         for pair in pairs:
@@ -119,5 +117,4 @@ def word_pairs(text: str) -> frozenset[str]:
 
 
 def is_same_wording(pairs: frozenset[str], other: frozenset[str]) -> bool:
-    """Return whether two texts share so many pairs of words that they count as copies."""
     return 2 * len(pairs & other) >= SAME * (len(pairs) + len(other))

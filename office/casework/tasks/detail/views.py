@@ -43,7 +43,6 @@ from office.kit.rights.departures import has_left
 
 
 def one(request: PageRequest) -> Response:
-    """Show a task with its reports, its history, and the decisions that the user may take."""
     language, person, done = (
         request.user.language,
         request.session.person,
@@ -102,7 +101,7 @@ def _decisions(request: PageRequest, task: Task) -> dict[str, Any]:
     """Return the page's values for the task's reports and its requests for more time.
 
     They include which of these await the user's decision, the decisions `offered` on an open
-    request, and the task's timeline (`line`).
+    request, and the task's timeline.
     """
     sent = select(reports).filter_by(task=task.id).where(reports.c.state != ReportState.DRAFT)
     query = select(extensions).filter_by(task=task.id).order_by(extensions.c.id.desc())
@@ -129,7 +128,7 @@ def _decisions(request: PageRequest, task: Task) -> dict[str, Any]:
         "decides": decides,
         "waiting": waiting,
         "first": rules.comes_first(waiting, task.body, extension=bool(offered)),
-        "line": rules.life_line(task, undecided.asked_due if undecided else None, request.today),
+        "timeline": rules.timeline(task, undecided.asked_due if undecided else None, request.today),
     }
 
 

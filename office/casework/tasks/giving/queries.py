@@ -1,8 +1,4 @@
-"""Lists the tasks given from a source, for the source's own page and for the page of to-dos.
-
-A subject is the key of the source that a task comes from, such as `petition:12`. A line is a
-proposed task; it is held back if it was saved but not yet given.
-"""
+"""Lists the tasks given from a source, for the source's own page and for the page of to-dos."""
 
 from collections.abc import Callable, Iterator
 from datetime import date
@@ -37,7 +33,7 @@ SUBJECT_WORKSPACE = Hook[Callable[[Connection, str], str]]()
 
 
 class Part(NamedTuple):
-    """The tasks of one subject, and the number of its lines that are `held` back.
+    """The tasks of one subject, and the number of its rows that are `held` back.
 
     `address` is the page that gives more. It is empty if this user can give none for the subject.
     """
@@ -56,7 +52,6 @@ class AssignedTasks(NamedTuple):
 
 
 def address_of(subject: str) -> str:
-    """Return the address of the page that gives tasks from a subject."""
     return f"{NEW}?subject={quote(subject, safe=':')}"
 
 
@@ -109,14 +104,13 @@ def parts_of(
 
 @cached_sql
 def _drafts_by_subject(person: str) -> Select[str, int, str]:
-    """Select each subject in which a person has lines held back, their count and a title."""
+    """Select each subject in which a person has rows held back, their count and a title."""
     query = select(drafts.c.subject, func.count(), func.min(drafts.c.title))
     query = query.where(open_drafts_of(person)).group_by(drafts.c.subject)
     return query.order_by(func.min(drafts.c.id))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each subject in which the user has lines that are not yet given."""
     held = request.db.execute(_drafts_by_subject(request.session.person)).all()
     finders = implementations_of(SUBJECT_WORKSPACE) if serves_delegation(request) else ()
     here = current_workspace()

@@ -1,8 +1,4 @@
-"""Hands over the periods in which a leaver was to stand in for a colleague.
-
-When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
-`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it.
-"""
+"""Hands over the periods in which a leaver was to stand in for a colleague."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -43,7 +39,6 @@ def _deputyships(connection: Connection, departure: Departure) -> dict[str, list
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield each coming period in which the leaver stands in for a colleague."""
     own_units = {held.unit for held in departure.after.posts}
     for id, group in _deputyships(connection, departure).items():
         first = group[0]
@@ -70,9 +65,8 @@ def _hand_over(tx: Change, departure: Departure, id: str, person: str = "") -> N
     for row in group:
         tx.delete(deputy, row.id)
         if person in departure.members(row.unit):
-            days = {"first_day": row.first_day, "last_day": row.last_day}
-            values = {"post": row.post, "person": person, **days}
-            appointments.appoint(tx, appointments.DEPUTY, values)
+            named = appointments.NewDeputy(row.post, person, row.first_day, row.last_day)
+            appointments.appoint(tx, named)
     for absence in _absences(tx.connection, group[0], departure.person):
         tx.update(absences, absence, deputy=person, deputy_name=departure.names.get(person, ""))
 

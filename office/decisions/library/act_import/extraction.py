@@ -1,7 +1,6 @@
 """Gets the paragraphs out of a file, and refuses one that bears a secrecy stamp.
 
-A secrecy stamp, such as "MẬT", marks a state secret. `on_page` is told the current page and the
-number of pages.
+`on_page` is told the current page and the number of pages.
 """
 
 import re
@@ -36,8 +35,6 @@ _BROKEN_NUMBER = re.compile(r"(/[A-ZĐ]{2,4}-) (?=[A-ZĐ]{2})")
 
 
 class Extracted(NamedTuple):
-    """A file's paragraphs, and whether any page is a scan or has a doubtful secrecy mark."""
-
     paragraphs: list[str]
     scanned: bool = False
     doubtful: bool = False

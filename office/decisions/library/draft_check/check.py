@@ -1,8 +1,4 @@
-"""Checks a text against the library. It reports what the library records, and judges nothing.
-
-The library holds the known legal acts with their status. A place is an article, a clause or a point
-of an act.
-"""
+"""Checks a text against the library. It reports what the library records, and judges nothing."""
 
 from collections.abc import Iterator, Sequence
 from itertools import islice
@@ -66,8 +62,6 @@ class Comparison(Struct, kw_only=True):
 
 
 class Findings(Struct, frozen=True, kw_only=True):
-    """Everything that the check of one text has found."""
-
     citations: list[CitedPlace]
     missing_own: dict[Place, list[Quote]]
     abolished: dict[AbolishedBody, list[Quote]]
@@ -102,8 +96,8 @@ def check_text(
     cited = {citation.act.key for citation in citations if citation.act}
     comparisons = list(_compare(library, mentions, issuer)) if compare else []
     # An amending draft's own title often has nothing but a number.
-    subject = next((change.act.title for change in comparisons if change.act), title)
-    similar = library.on_subject(subject) if compare else []
+    topic = next((change.act.title for change in comparisons if change.act), title)
+    similar = library.on_topic(topic) if compare else []
     related = [act for act in similar if act.key not in cited]
     findings = Findings(
         citations=citations,
@@ -123,7 +117,6 @@ def check_text(
 def _check_references(
     library: Library, references: list[Reference], issuer: str
 ) -> list[CitedPlace]:
-    """Look up each cited act or place, and collect the quotes that cite the same one."""
     found: dict[tuple[object, ...], CitedPlace] = {}
     for citation, place, attached, quote in references:
         acts, name = library.find(citation, issuer), _name(citation)
@@ -155,7 +148,6 @@ def _check_place(library: Library, act: Act, name: str, place: Place, attached: 
 
 
 def _name(citation: Citation) -> str:
-    """Return the name by which the report shows a cited act, such as "Nghị quyết số …"."""
     if citation.name and not citation.number:
         return f"{citation.name} {citation.year or ''}".strip()
     kinds = (words for words, kind in KINDS.items() if kind == citation.kind != "other")
@@ -183,7 +175,6 @@ def _compare(library: Library, mentions: Mentions, issuer: str) -> Iterator[Comp
 def _compare_act(
     library: Library, mentions: Mentions, act: Act, name: str, changes: list[Amendment]
 ) -> Iterator[Comparison]:
-    """Yield each changed place once, with all that the draft does to it."""
     before = library.text(act)
     after = before.amended(changes, "")
     located = [(before.annex_of(change.place, change.attached), change) for change in changes]

@@ -1,8 +1,4 @@
-"""Finds where a text names other acts, its own articles and abolished bodies.
-
-A place is an article, a clause or a point of an act. `attached` means that it lies in a regulation
-attached to the act. An instruction is a sentence that orders an amendment.
-"""
+"""Finds where a text names other acts, its own articles and abolished bodies."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -165,7 +161,6 @@ class Mentions:
                 yield from _missing_places(act_text, section, text)
 
     def abolished_bodies(self, bodies: BodyFinder) -> Iterator[tuple[AbolishedBody, Quote]]:
-        """Yield each mention of an abolished body, except in the history of a cited act."""
         # An amending act's title repeats the issuer and title of the amended one.
         first = self._body_start if any(self._citations[: self._body_start]) else 0
         for position in range(first, len(self.paragraphs)):
@@ -175,7 +170,6 @@ class Mentions:
                     yield body, Quote(text, start, end)
 
     def _instruction_of(self, change: Amendment) -> Quote:
-        """Return the paragraph that orders an amendment, with its places marked."""
         text = self.paragraphs[change.positions.start]
         run = PLACES.search(text, len(text) - len(_without_number(text)))
         return Quote(text, *run.span()) if run else Quote(text)
@@ -184,7 +178,6 @@ class Mentions:
 def _missing_places(
     act_text: ActText, section: Section, text: str
 ) -> Iterator[tuple[Place, Quote]]:
-    """Yield the places that a paragraph cites as "… này" and that the act lacks."""
     for run in PLACES.finditer(text):
         if not (this := _THIS.match(text, run.end())):
             continue
@@ -202,7 +195,6 @@ def _without_number(text: str) -> str:
 
 
 def _is_instruction(text: str) -> bool:
-    """Return whether a paragraph orders a change to another text."""
     return bool(as_instruction(_without_number(text)))
 
 

@@ -1,10 +1,4 @@
-"""Reads everything that the register keeps about an act from its paragraphs.
-
-A doubt is a code, such as `no_number`, for something that a clerk should check. A relation is what
-one act does to another, such as amending or repealing it. A guess is a relation inferred from words
-that were not understood. A question is a sentence about legal force that a clerk may have to read,
-because the parser did not fully understand it.
-"""
+"""Reads everything that the register keeps about an act from its paragraphs."""
 
 import re
 from collections.abc import Sequence
@@ -208,20 +202,17 @@ def _annex_label(sections: Sequence[Section], body: Sequence[str], day: date | N
 
 
 def _cites(paragraphs: Sequence[str], number: str) -> bool:
-    """Return whether the paragraphs cite this number, apart from the label of an annex."""
     serial = number.partition("/")[0].lstrip("0")
     texts = (text for text in paragraphs if f"{serial}/" in text and not _ATTACHED.search(text))
     return any(cited.number == number for text in texts for cited in find_citations(text))
 
 
 def _enacting_body(statements: Sequence[str]) -> str:
-    """Return the body that "Nghị quyết này được … thông qua" names, or ""."""
     subjects = (re.split(r"Nghị quyết này (?:đã )?được ", text)[1:] for text in statements)
     return next(filter(None, (issuer_at(words[0]) for words in subjects if words)), "")
 
 
 def _is_national(citation: Citation) -> bool:
-    """Return whether a citation names an act of a national body."""
     return citation.kind in ("law", "decree", "circular") or bool(issuer_of_number(citation.number))
 
 

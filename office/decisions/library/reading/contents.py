@@ -1,9 +1,4 @@
-"""Finds tables of contents, whose lines look like headings but only list them.
-
-An entry is a line that begins like a heading ("Điều 5 …"), and a run is a series of entries with no
-prose between them. An entry is paged if it has a page number, and dotted if a row of dots leads to
-that number.
-"""
+"""Finds tables of contents, whose lines look like headings but only list them."""
 
 import re
 from collections import defaultdict
@@ -96,7 +91,6 @@ class _Headings:
         return dotted or repeated or labelled + paged + elsewhere >= 2
 
     def _others(self, entry: _Entry) -> list[_Entry]:
-        """Return the other entries with the same unit and number."""
         # A bound, so that a text which repeats one heading is still read quickly.
         return [other for other in self._named[entry.name][:20] if other is not entry]
 
@@ -120,12 +114,10 @@ class _Headings:
 
 
 def _most(answers: Sequence[bool]) -> bool:
-    """Return whether more than half of the answers are true."""
     return 2 * sum(answers) > len(answers)
 
 
 def _entry_at(paragraphs: Sequence[str], position: int) -> _Entry | None:
-    """Read the paragraph at a position as an entry, if it begins like a heading."""
     if not (match := _ENTRY.match(text := paragraphs[position])):
         return None
     rest = text[match.end() :]
@@ -176,7 +168,6 @@ def _start(paragraphs: Sequence[str], first: _Entry) -> int:
 
 
 def _is_dotted(text: str) -> bool:
-    """Return whether a line ends in a dotted leader and a page number."""
     page = _PAGE.search(text[-LONGEST_ENTRY:])
     return bool(page and page["leader"])
 

@@ -1,11 +1,4 @@
-"""Reads when an act and its parts apply, and finds the sentences that were not understood.
-
-Force is legal force: whether and when an act applies. A relation is what one act does to another,
-such as amending or repealing it. A statement gives the act or a part of it a first or last day; it
-is binding if it speaks of force, not only of being applied. A lead-in is the sentence that
-introduces a list. A question is a sentence about legal force that a clerk may have to read, because
-the parser did not fully understand it.
-"""
+"""Reads when an act and its parts apply, and finds the sentences that were not understood."""
 
 import re
 from collections import defaultdict
@@ -60,8 +53,6 @@ _ANNEXED = re.compile(r"phụ lục|danh mục|danh sách", re.IGNORECASE)
 
 
 class ForceReading(NamedTuple):
-    """What an act says about its own force and about that of other acts."""
-
     effective: date | None
     expires: date | None  # the last day in force
     part_dates: list[PartDate]
@@ -76,7 +67,6 @@ class ForceReading(NamedTuple):
 
 
 def statements_on_itself(sections: Sequence[Section]) -> list[str]:
-    """Return the paragraphs before the annexes in which an act speaks of itself."""
     body = [text for section in sections if not section.annex for text in section.paragraphs]
     quoted = quoted_positions(body)
     return dates.own_statements([text for at, text in enumerate(body) if at not in quoted])
@@ -88,8 +78,6 @@ def read_force(sections: Sequence[Section], adopted: date | None, issuer: str = 
 
 
 class _ForceReader:
-    """Reads the dates and relations of one act, and then looks for words that are left over."""
-
     def __init__(self, sections: Sequence[Section], adopted: date | None, issuer: str) -> None:
         self._sentences = own_sentences(sections)
         self._articles = {section.article for section in sections}
@@ -118,7 +106,6 @@ class _ForceReader:
         self._lead_ins = {sentence.lead_in for sentence in self._sentences}
 
     def read(self) -> ForceReading:
-        """Return the act's days, the days of its parts, its relations and the questions."""
         days = (statement.as_part_date() for statement in self._parts if self._differs(statement))
         asked = [self._question(sentence, found) for sentence, found in self._with_findings()]
         readings = [self._reading(*pair) for pair in zip(self._sentences, asked, strict=True)]

@@ -1,8 +1,7 @@
 """Guesses what an act does to others that it names in words that the parser did not understand.
 
-A relation is what one act does to another, such as amending or repealing it. The words only choose
-its kind, so even an unforeseen phrasing leaves a proposal for a clerk. A place is an article, a
-clause or a point of an act. A lead-in is the sentence that introduces a list.
+The words only choose the kind of relation, so even an unforeseen phrasing leaves a proposal for a
+clerk.
 """
 
 import re
@@ -169,7 +168,6 @@ def _is_unexplained(
 
 
 def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelation:
-    """Return the relation that a sentence most likely makes with a cited act."""
     citation = replace(citation, kind=citation.kind or kind_of_number(citation.number))
     before = words[: citation.start].rpartition(";")[2]
     kind = _kind(f"{sentence.lead_in.bare} {words}" if sentence.lead_in else words)

@@ -1,8 +1,4 @@
-"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else.
-
-Force is legal force: whether and when an act applies. A place is an article, a clause or a point of
-an act.
-"""
+"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else."""
 
 import re
 from collections.abc import Sequence
@@ -119,7 +115,6 @@ def spell_out(words: str, place: Place) -> str:
 
 
 def _articles_of(chapters: set[str], sections: Sequence[Section], attached: bool) -> list[Place]:
-    """Return the articles of these chapters, in the act or in its attached regulation."""
     places, chapter = [], ""
     for section in (section for section in sections if bool(section.annex) == attached):
         if section.article and chapter in chapters:

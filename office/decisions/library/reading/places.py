@@ -1,7 +1,4 @@
-"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5".
-
-Each of these is called a place.
-"""
+"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5"."""
 
 import re
 
@@ -86,7 +83,6 @@ def _expand(run: str) -> list[Place]:
 
 
 def _units(run: str) -> list[tuple[str, str]]:
-    """Return the unit and number of each item in a list of places, with ranges filled in."""
     units: list[tuple[str, str]] = []
     unit = first = ""
     for token in _TOKEN.findall(re.sub(_THROUGH, " đến ", run)):

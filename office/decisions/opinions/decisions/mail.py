@@ -1,7 +1,6 @@
 """The letters that ask a body's members for their ballots, or tell them that these are void.
 
-The letters are e-mails about a written decision: a vote that a committee (the body) takes without
-meeting. An occasion says which letter is meant: the request, a reminder, or `VOID`.
+An occasion says which letter is meant: the request, a reminder, or `VOID`.
 """
 
 from collections.abc import Iterable
@@ -26,20 +25,17 @@ REQUEST, VOID = "request", "void"
 
 
 def mailing(decision: Decision) -> Mailing:
-    """Return the object that sends a decision's letters and tracks their delivery."""
     return Mailing(LETTERS, decision.id, decision.own_path)
 
 
 def ask_members(
     connection: Connection, settings: Settings, decision: Decision, occasion: str, now: int
 ) -> None:
-    """Mail a request or a reminder to the members who have not voted."""
     silent = silent_members(decision, queries.current_ballots(connection, decision))
     mailing(decision).send(connection, settings, occasion, silent, localtime(now).date())
 
 
 def announce_void(connection: Connection, settings: Settings, decision: Decision, now: int) -> None:
-    """Write to everybody who was asked that the ballot is withdrawn or its result annulled."""
     mailing(decision).send(connection, settings, VOID, decision.roster, localtime(now).date())
 
 

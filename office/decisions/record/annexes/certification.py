@@ -1,7 +1,6 @@
 """Submits true extracts of the issued minutes for signature, and takes back outdated ones.
 
-A true extract is a signed copy of what the minutes say about one decision. It goes out as a paper
-whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part identifies the minutes
+An extract's subject is `extract:SESSION:ITEM:VOTE:EDITION`; the last part identifies the minutes
 and corrections that it quotes.
 """
 
@@ -25,7 +24,7 @@ from office.decisions.record.annexes.extracts import (
     subject_of,
 )
 from office.decisions.record.loader import account_in
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome
 from office.papers.outgoing.operations import State, active_edition, give_back
@@ -103,14 +102,13 @@ def forget(tx: Change, session: int, items: Collection[str]) -> None:
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
-    """Make and submit each extract that the job names."""
     session = job.args.session
     with job.office.connect() as connection:
         source = load_issued_minutes(connection, session)
     if source.paper is None:
         raise UserError("annexes.not_issued")
     account = account_in(job.settings, job.office, session)
-    lines = final_lines(job.settings, job.office, session, account)
+    lines = final_paragraphs(job.settings, job.office, session, account)
     wanted = [
         entry for entry in account.decisions if subject_of(source, entry) in job.args.subjects
     ]

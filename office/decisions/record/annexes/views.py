@@ -1,7 +1,6 @@
 """The page of a session's annexes and extracts, and their files.
 
-An extract quotes the minutes on one decision. The page shows nothing of what happened behind closed
-doors.
+The page shows nothing of what happened behind closed doors.
 """
 
 from typing import Any
@@ -26,7 +25,7 @@ from office.decisions.record.annexes.extracts import (
 from office.decisions.record.annexes.files import PRESS, annex_contents, makers_of, render_drawing
 from office.decisions.record.annexes.tables import extracts
 from office.decisions.record.loader import account_for
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 from office.decisions.record.minutes.paper import recipients_in
 from office.decisions.record.minutes.submission import RECIPIENTS_LETTERS
 from office.kit.acts import run_idempotent
@@ -47,7 +46,6 @@ WRITERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def index(request: PageRequest) -> Response:
-    """Show a session's annexes, and the state of each decision's extract."""
     context = get_session(request)
     account = account_for(request, context.number)
     return render(
@@ -106,7 +104,6 @@ def certify(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send an annex as PDF or spreadsheet."""
     name = request.path["file"]
     account = account_for(request, get_session(request).number)
     if make := makers_of(account, request.user.language).get(name):
@@ -115,7 +112,6 @@ def file(request: PageRequest) -> Response:
 
 
 def picture(request: PageRequest) -> Response:
-    """Send a seat plan or chart as PNG."""
     name = request.path["file"]
     subjects = annex_contents(
         account_for(request, get_session(request).number), request.user.language
@@ -132,7 +128,6 @@ def picture(request: PageRequest) -> Response:
 
 
 def extract(request: PageRequest) -> Response:
-    """Send the unsigned extract of a decision as PDF or DOCX."""
     session, settings = get_session(request).number, request.site.auth.settings
     account = account_for(request, session)
     name, _, kind = request.path["file"].rpartition(".")
@@ -142,6 +137,6 @@ def extract(request: PageRequest) -> Response:
     if decision is None or kind not in WRITERS:
         raise NotFound
     source = load_issued_minutes(request.db, session)
-    lines = final_lines(settings, request.site.office, session, account)
+    lines = final_paragraphs(settings, request.site.office, session, account)
     paper = extract_of(account, decision, lines, source, settings.language)
     return download(request, make_file(WRITERS[kind], paper), request.path["file"])

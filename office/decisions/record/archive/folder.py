@@ -1,9 +1,4 @@
-"""Writes a session's archive into an empty folder, and checks it as its readers will.
-
-The open part of the record leaves out what happened behind closed doors; the whole part includes
-it. The head is the digest of the journal's last event, and a holding is the entry for one paper in
-the archive's list.
-"""
+"""Writes a session's archive into an empty folder, and checks it as its readers will."""
 
 from collections.abc import Callable
 from functools import partial
@@ -29,22 +24,21 @@ from office.decisions.record.archive.record import (
     write_record,
 )
 from office.decisions.record.archive.secrecy import restrictions_of
-from office.decisions.record.drafting import Wording, draft
+from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.loader import account_in
-from office.decisions.record.masked_reasons import masked_account, masked_line
+from office.decisions.record.masked_reasons import masked_account, masked_paragraph
 from office.decisions.record.minutes.earlier_papers import (
     VERSIONS_WITH_REASONS,
     WITH_REASONS,
     read_papers,
 )
-from office.decisions.record.minutes.files import final_lines
+from office.decisions.record.minutes.files import final_paragraphs
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True):
-    """What a finished archive holds."""
-
     session: int
     name: str
     head: str
@@ -110,11 +104,10 @@ def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[],
 
 
 def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
-    """Write the course of the session as Akoma Ntoso XML."""
     account = writer.account
     if account.part is Part.OPEN:
-        final = final_lines(writer.settings, writer.office, account.session, account)
-        lines = list(map(masked_line, final))
+        final = final_paragraphs(writer.settings, writer.office, account.session, account)
+        lines = list(map(masked_paragraph, final))
     else:
         transcripts = {speech: speech_text for speech, (speech_text, _) in spoken.items()}
         lines = list(draft(account, Wording(writer.language), transcripts))

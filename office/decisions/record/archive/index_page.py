@@ -22,7 +22,7 @@ from office.decisions.record.archive.holdings import ArchiveWriter, Group
 from office.decisions.record.archive.record import JournalWithBoxes
 from office.decisions.record.archive.recordings import Spoken
 from office.decisions.record.archive.timeline import Timeline
-from office.decisions.record.drafting import Wording
+from office.decisions.record.drafting.lines import Wording
 from office.kit.formats import format_number
 
 HERE = Path(__file__).parent
@@ -31,7 +31,6 @@ FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
 def notices(writer: ArchiveWriter, record: JournalWithBoxes) -> Iterator[str]:
-    """Yield the warnings for every reader, such as that events are withheld."""
     account, language = writer.account, writer.language
     if account.export.mark:
         yield account.export.mark
@@ -52,7 +51,6 @@ def notices(writer: ArchiveWriter, record: JournalWithBoxes) -> Iterator[str]:
 def write_front(
     writer: ArchiveWriter, record: JournalWithBoxes, spoken: Spoken, clips: Mapping[str, Path]
 ) -> None:
-    """Write `index.html`, `README.txt`, `verify.py` and the viewer's files."""
     account, language, viewer = writer.account, writer.language, writer.folder / VIEWER
     shutil.copyfile(HERE / "verify.py", writer.folder / "verify.py")
     viewer.mkdir()
@@ -75,7 +73,6 @@ def write_front(
 
 
 def _assets() -> list[Path]:
-    """Return the fonts, styles and scripts that the viewer needs."""
     fonts, tokens = bundle_dir("office"), Path(str(files("hub"))) / "client/style/tokens.css"
     named = fonts / "letters.css", fonts / "licences.txt", tokens
     return [*named, *fonts.glob("*.woff2"), *(HERE / VIEWER).iterdir()]

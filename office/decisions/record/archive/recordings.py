@@ -1,8 +1,4 @@
-"""Adds the audio of the archive's speeches and votes, and the speeches' transcripts.
-
-An account is a session's verified record, reduced to what its readers may know. A clip is the audio
-of one speech or vote.
-"""
+"""Adds the audio of the archive's speeches and votes, and the speeches' transcripts."""
 
 import shutil
 from collections.abc import Iterator
@@ -13,7 +9,7 @@ from hub.meeting.media.clips import FILE, MADE, Subject, folder_name
 from office.decisions.record.account import Account, Part, to_local_time
 from office.decisions.record.archive.holdings import ArchiveWriter
 from office.decisions.record.archive.record import write_json
-from office.decisions.record.drafting import SpeechText
+from office.decisions.record.drafting.lines import SpeechText
 from office.decisions.record.recordings.storage import RecordingFolder
 from office.decisions.record.transcripts.queries import Word, speech_texts, words_in
 
@@ -22,7 +18,6 @@ Spoken = dict[str, tuple["SpeechText", list["Word"]]]
 
 
 def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
-    """Return the recorded files that belong in the archive, by their path in it."""
     account, result = writer.account, dict[str, Path]()
     for sitting in account.export.sittings:
         shelf = RecordingFolder.of(writer.settings, account.session, sitting.id)
@@ -35,7 +30,6 @@ def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
 
 
 def _all_of(shelf: RecordingFolder) -> Iterator[Path]:
-    """Return all audio, video and JSON files that were made of a sitting."""
     files = sorted((shelf.folder / MADE).glob("*"))
     return (path for path in files if FILE.fullmatch(path.name) or path.suffix == ".json")
 
@@ -64,7 +58,6 @@ def spoken_in(writer: ArchiveWriter) -> Spoken:
 
 
 def add_transcripts(writer: ArchiveWriter, spoken: Spoken) -> None:
-    """Write each speech's text for people and its timed words for programs."""
     for speech in (entry for entry in writer.account.export.speeches if entry.id in spoken):
         (speech_text, words), stem = (
             spoken[speech.id],
@@ -81,7 +74,6 @@ def add_transcripts(writer: ArchiveWriter, spoken: Spoken) -> None:
 
 
 def put_back(archive: Path, recordings: Path) -> None:
-    """Copy an archive's recordings into the folder of their session."""
     for sitting in (archive / RECORDINGS).glob("*/"):
         path = recordings / sitting.name / MADE
         for folder in (recordings.parent, recordings, path.parent, path):

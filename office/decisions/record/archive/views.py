@@ -1,8 +1,4 @@
-"""The page on which a session's archive is made and fetched.
-
-`part` says which archive is meant: the open one, or the whole one with what happened behind closed
-doors. A paper's subject is the key of what it is about, such as `minutes:3`.
-"""
+"""The page on which a session's archive is made and fetched."""
 
 from sqlalchemy import Connection, select
 from starlette.responses import Response
@@ -39,7 +35,6 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 
 
 def index(request: PageRequest) -> Response:
-    """Show what the archive would hold, and the user's latest jobs that make it."""
     context = get_session(request)
     issued = _issued(request.db, context)
     secret = request.db.execute(select(paper_items).filter_by(session=context.number)).all()
@@ -109,12 +104,10 @@ def file(request: PageRequest) -> Response:
 
 
 def current_version(request: PageRequest, context: SessionContext) -> str:
-    """Return the version that the download of an up-to-date ZIP is logged with."""
     return str(_archive_version(context, _issued(request.db, context)))
 
 
 def _issued(connection: Connection, context: SessionContext) -> list[str]:
-    """Return the subjects of a session's issued papers."""
     query = select(outgoing.c.subject).filter_by(
         session=context.number, state=operations.State.ISSUED
     )
@@ -127,7 +120,6 @@ def _archive_version(context: SessionContext, issued: list[str]) -> list[int]:
 
 
 def _parts(context: SessionContext) -> tuple[Part, ...]:
-    """Return the parts of the record that the user may archive."""
     return tuple(Part) if context.roles & WHOLE_FOR else (Part.OPEN,)
 
 
@@ -141,14 +133,12 @@ def _allowed(context: SessionContext, part: str) -> Part:
 def _latest(
     connection: Connection, request: PageRequest, context: SessionContext, part: Part
 ) -> StoredJob | None:
-    """Return the user's latest job that packs this part of the session, if any."""
     query = select(jobs).filter_by(kind=PACK[part].name, owner=request.session.person)
     recent = fetch_all(connection, StoredJob, query.order_by(jobs.c.id.desc()).limit(20))
     return next((job for job in recent if pack_args(job).session == context.number), None)
 
 
 def _is_stored(request: PageRequest, context: SessionContext, part: Part) -> bool:
-    """Return whether the store has a current ZIP of this part."""
     name = zip_name(request.site.office, context.number, part)
     return storage_key(name) in stored_bundles(request.site.auth.settings)
 

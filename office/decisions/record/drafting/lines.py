@@ -1,8 +1,4 @@
-"""A line of the minutes, and the text blocks from which lines are worded.
-
-A line is one paragraph. A text block is a standard sentence of the minutes, which the office may
-reword. The catalogue is the software's own set of translated texts.
-"""
+"""A paragraph of the minutes, and the text blocks from which paragraphs are worded."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -17,7 +13,7 @@ BLOCK = re.compile(r"record\.block_(\w+)")
 PLACEHOLDER = re.compile(r"\{(\w+)\}")
 
 
-class DraftLine(Struct, frozen=True, kw_only=True):
+class DraftParagraph(Struct, frozen=True, kw_only=True):
     """A paragraph of the draft. Its key stays the same while the journal grows."""
 
     key: str
@@ -37,7 +33,7 @@ class DraftLine(Struct, frozen=True, kw_only=True):
         return self.key.startswith(("vote:", "annulled:", "reopened:"))
 
     @property
-    def paragraph(self) -> Paragraph:
+    def block(self) -> Paragraph:
         return Paragraph(self.text, self.style, self.bold, self.key, self.runs, self.inset)
 
 
@@ -49,13 +45,10 @@ class SpeechText(Struct, frozen=True):
 
 
 class Wording(Struct, frozen=True):
-    """The language of the minutes, and the text blocks that the office has changed, by name."""
-
     language: str = "vi"
     changed: Mapping[str, str] = {}
 
     def originals(self) -> dict[str, str]:
-        """Return the standard text of each block, by name."""
         texts = catalogue(self.language).area("record")
         result = ((BLOCK.fullmatch(key), words) for key, words in texts.items())
         return {key[1]: choose_plurals(words, {}) for key, words in result if key}
@@ -75,12 +68,10 @@ class Wording(Struct, frozen=True):
         return text(self.language, key, **values)
 
     def hour(self, moment: str) -> str:
-        """Return the time of day of an ISO timestamp, in words."""
         at = to_local_time(moment)
         return self.word("record.hour", hour=f"{at:%H}", minute=f"{at:%M}")
 
     def day(self, moment: str) -> str:
-        """Return the date of an ISO timestamp, in words."""
         at = to_local_time(moment)
         month = f"{at:%m}" if at.month < 3 else at.month  # as the decree asks
         return self.word("record.day", day=f"{at:%d}", month=month, year=at.year)

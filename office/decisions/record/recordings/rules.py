@@ -3,9 +3,6 @@
 A speaker has the floor from being called until being thanked. What others say in between, breaks
 and closed periods are left out. A vote begins a little before it is opened and ends a little after
 its result. A speech that the desk took back gets no clip.
-
-The desk is the chair's console. A span is a stretch of time, a voice is an audio source, and a film
-is a recorded video. A `Wanted` is one clip that is to be cut, and the plan lists them all.
 """
 
 from collections.abc import Iterable, Iterator
@@ -49,8 +46,6 @@ class Turn(Struct):
 
 
 class AudioTimeline:
-    """Collects from a journal's events when one sitting was public, and who spoke when."""
-
     def __init__(self, sitting: str) -> None:
         self.sitting = sitting
         self.turns: dict[str, Turn] = {}
@@ -58,7 +53,6 @@ class AudioTimeline:
         self._since: int | None = None
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         at, after = step.stamp.at, step.after
         public = sits_in_public(after, self.sitting)
         self._see_sitting(public=public, at=at)
@@ -77,7 +71,6 @@ class AudioTimeline:
             self._see_undone(step.before, after)
 
     def _see_sitting(self, *, public: bool, at: int) -> None:
-        """Begin or end a span during which the sitting is public."""
         if public and self._since is None:
             self._since = at
         elif not public and self._since is not None:
@@ -97,7 +90,6 @@ def sits_in_public(meeting: Meeting, sitting: str) -> bool:
 
 
 def _speaking(meeting: Meeting) -> Iterator[tuple[str, tuple[Speech, str]]]:
-    """Yield the id of each speech that has the floor, with the speech and its room."""
     for room in meeting.rooms.values():
         if room.speech:
             yield room.speech.id, (room.speech, room.id)
@@ -120,7 +112,6 @@ def voices_of(meeting: Meeting, speech: Speech, room: str) -> tuple[str, ...]:
 
 
 def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
-    """Return the empty record of a speech that has just begun."""
     return Turn(
         speech=speech,
         room=room,
@@ -167,7 +158,6 @@ def public_plan(plan: Plan, public: Meeting) -> Plan:
 
 
 def _speech(meeting: Meeting, turn: Turn) -> Wanted:
-    """Return the clip to cut for a speech."""
     person = told_apart(meeting)[turn.speech.person]
     item = meeting.items.get(turn.item or "")
     return Wanted(
@@ -234,8 +224,6 @@ def _apart(meeting: Meeting, heard: AudioTimeline) -> dict[str, tuple[Span, ...]
 
 
 class OnItem(Protocol):
-    """A row of the page that belongs to an agenda item."""
-
     @property
     def item(self) -> str: ...
     @property
@@ -265,7 +253,6 @@ def film_of(progress: Progress | None, wanted: Wanted) -> tuple[Film, float] | N
 
 
 def _shared(film: Film, wanted: Wanted) -> list[Span]:
-    """Return the parts of a clip that a film covers."""
     return list(_within(Span(film.began, film.began + film.length), wanted.spans))
 
 
@@ -274,7 +261,6 @@ def _length(spans: Iterable[Span]) -> int:
 
 
 def file_name(wanted: Wanted, plan: Plan, kind: str) -> str:
-    """Return the file name for a downloaded clip: when, who and about what."""
     when = f"{localtime(plan.hours.of(wanted.began)):%Y-%m-%d %Hh%M}"
     parts = (wanted.speaker, wanted.title or wanted.item_title or plan.sitting_title)
     about = " - ".join(part[:NAME_LETTERS].strip() for part in parts if part)

@@ -15,7 +15,7 @@ class Entry(NamedTuple):
 
     number: int
     name: str
-    subject: str  # the folder of its rule
+    category: str  # the folder of its rule
     room: str
     person: str
     item: str
@@ -33,8 +33,6 @@ class Stretch(NamedTuple):
 
 
 class Contents:
-    """Builds the index from a journal's events, in order."""
-
     def __init__(self) -> None:
         self.entries: list[Entry] = []
         self.stretches: dict[str, list[Stretch]] = {"item": [], "speech": []}
@@ -42,7 +40,6 @@ class Contents:
         self._lasting: dict[tuple[str, str], tuple[str, int]] = {}
 
     def see(self, step: Step) -> None:
-        """Take in the next event."""
         entry = _entry(step)
         self.entries.append(entry)
         if entry.item and not WORDY.isdisjoint(step.event.__struct_fields__):
@@ -53,13 +50,11 @@ class Contents:
             self._see_rooms(step)
 
     def _see_items(self, step: Step) -> None:
-        """Remember the words of each item that the event changed."""
         for key, item in step.after.items.items():
             if step.before.items.get(key) is not item:
                 self.words[key].update((item.title, item.resolution, item.reason))
 
     def _see_rooms(self, step: Step) -> None:
-        """Follow which item and speech are under way in each room."""
         for room in step.after.rooms.values():
             begun = Stretch(room.id, room.item or "", step.stamp.number)
             self._follow("item", room.item, begun)
@@ -80,7 +75,7 @@ class Contents:
 
 
 def _entry(step: Step) -> Entry:
-    """Return an event's entry in the index. Its `subject` is the package that defines it."""
+    """Return an event's entry in the index. Its `category` is the package that defines it."""
     event, happening = step.event, happening_of(step)
     vote = step.after.votes.get(happening.vote)
     person = getattr(event, "person", "")
@@ -89,7 +84,7 @@ def _entry(step: Step) -> Entry:
     return Entry(
         number=happening.number,
         name=happening.name,
-        subject=type(event).__module__.split(".")[2],
+        category=type(event).__module__.split(".")[2],
         room=vote.room if vote else room,
         person=person if isinstance(person, str) else "",
         item=happening.item,

@@ -2,9 +2,6 @@
 
 The journal cannot forget them. So whatever belongs to such an item is dropped from the parts, and
 every text that was ever written under it is struck wherever else it was copied to.
-
-The parts are the named JSON objects that a screen receives. To strike a text is to replace it with
-`STRUCK`.
 """
 
 import re
@@ -38,8 +35,6 @@ def words_in(value: object, name: str = "") -> Iterator[str]:
 
 
 class Secrets:
-    """The secret items of a session, and all that was written under them."""
-
     def __init__(self, items: frozenset[str], end: Meeting, contents: Contents) -> None:
         self.items = items
         # A vote need not name the item under which it is held.

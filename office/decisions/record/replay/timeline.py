@@ -1,9 +1,4 @@
-"""The replay page's list of events, the targets of its previous and next buttons, and its scrubber.
-
-The scrubber is the time bar below the replayed screen, and a block is a sitting, item, speech or
-vote on it. The visitor is the user of the page. An `hour` is a wall-clock time in microseconds
-since 1970.
-"""
+"""The replay page's list of events, where its previous and next buttons lead, and its scrubber."""
 
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
@@ -31,8 +26,6 @@ NAMES_NOBODY = frozenset({"CallMade"})
 
 
 class Timeline:
-    """The events in one room that a visitor may know of."""
-
     def __init__(self, visibility: Visibility, room: str) -> None:
         self._visibility, self._replay, self._room = visibility, visibility.replay, room
         here = (entry for entry in visibility.replay.contents.entries if entry.room in ("", room))
@@ -40,11 +33,9 @@ class Timeline:
         self._rows = list(_rows(self._visible))
 
     def last_result(self) -> int:
-        """Return the number of the last event that declared a result, or 0."""
         return max(self._numbers(RESULTS), default=0)
 
-    def lines(self, number: int) -> tuple[EventRow, ...]:
-        """Return the rows of the event list around this event."""
+    def rows(self, number: int) -> tuple[EventRow, ...]:
         place = bisect_left(self._rows, number, key=lambda row: row[0].number)
         rows = self._rows[max(0, place - AROUND) : place + AROUND + 1]
         return tuple(
@@ -74,7 +65,6 @@ class Timeline:
         return steps
 
     def scrubber(self, hour: int) -> Scrubber:
-        """Return the scrubber for the sitting that is nearest to this time."""
         blocks = sittings_of(self._visibility)
         whole = self._block(1, 0)
         shown = min(
@@ -89,7 +79,6 @@ class Timeline:
         )
 
     def _numbers(self, names: Iterable[str]) -> list[int]:
-        """Return the numbers of the visible events that have one of these names."""
         return [entry.number for entry in self._visible if entry.name in names]
 
     def _about(self, entry: Entry) -> str:
@@ -116,7 +105,6 @@ class Timeline:
         return Block(first, since, max(since, until), title, mark)
 
     def _stretches(self, kind: str) -> Iterator[Block]:
-        """Yield a block for each visible item or speech in the room."""
         visibility = self._visibility
         for stretch in self._replay.contents.stretches[kind]:
             if stretch.room != self._room or visibility.is_closed_at(stretch.first):
@@ -128,7 +116,6 @@ class Timeline:
                 yield self._block(stretch.first, stretch.last)
 
     def _results(self) -> Iterator[Block]:
-        """Yield a block for each declared result, marked as passed, failed or void."""
         status = results_of(self._visibility.end).status
         for entry in self._visible:
             if entry.name in RESULTS and (vote := self._visibility.end.votes.get(entry.vote)):
@@ -146,7 +133,7 @@ def sittings_of(visibility: Visibility) -> tuple[Block, ...]:
     for entry in replay.contents.entries:
         if entry.name == "SittingOpened":
             opened[entry.sitting] = last[entry.sitting] = entry.number
-        elif entry.subject in BUSINESS and entry.sitting == next(reversed(opened), None):
+        elif entry.category in BUSINESS and entry.sitting == next(reversed(opened), None):
             last[entry.sitting] = entry.number
     return tuple(
         _sitting(replay, replay.end.sittings[key], number, last[key])
@@ -174,11 +161,10 @@ def _rows(entries: Iterable[Entry]) -> Iterator[tuple[Entry, int]]:
 
 def _kind(entry: Entry) -> str:
     """Return an event's category and name, separated by a space."""
-    return f"{entry.subject} {entry.name}"
+    return f"{entry.category} {entry.name}"
 
 
 def _within(shown: Block, blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Return the blocks that overlap the one shown."""
     return tuple(
         block for block in blocks if block.since <= shown.until and shown.since <= block.until
     )

@@ -1,11 +1,6 @@
 """What the secretary does on a resolution's page.
 
 Each action is one change, and returns the anchor on the page to which the user is sent.
-
-A piece is a paragraph or table of the text. A matter is an amendment or a check that the text must
-reflect, and a point is a matter with its state: the secretary settles it by an edit or a
-confirmation. The series says whether the resolution is normative (lays down general rules) or
-individual.
 """
 
 from datetime import date
@@ -46,7 +41,6 @@ LONGEST_REASON, LONGEST_TEXT, MOST_RELATIONS = 500, 500_000, 300
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the action that the form names."""
     context, name = visit(request), request.form.get("act", "")
     if not context.may_write or name not in _ACTS:
         raise UserError("doors.not_allowed")
@@ -101,28 +95,27 @@ def _add_edit(
 def _edit(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Rewrite or delete one paragraph or table."""
-    piece = next(
-        (entry for entry in resolution.revised.pieces if entry.key == request.form.get("at")), None
+    fragment = next(
+        (entry for entry in resolution.revised.fragments if entry.key == request.form.get("at")),
+        None,
     )
-    if piece is None:
+    if fragment is None:
         raise UserError("changed_meanwhile")
-    require_unchanged(request, piece.text)
-    if (text := submitted_text(request)) == piece.text:
+    require_unchanged(request, fragment.text)
+    if (text := submitted_text(request)) == fragment.text:
         raise UserError("resolutions.unchanged")
-    if not text and len(resolution.revised.pieces) == 1:
+    if not text and len(resolution.revised.fragments) == 1:
         raise UserError("resolutions.text_needed")
     if not request.form.get("matter"):  # the council's own amendment may change these
-        require_same_people(piece.text, text)
-        require_same_verdict(piece.text, text)
-    _add_edit(tx, request, resolution, row, key=piece.key, was=piece.text, text=text)
-    return piece.key
+        require_same_people(fragment.text, text)
+        require_same_verdict(fragment.text, text)
+    _add_edit(tx, request, resolution, row, key=fragment.key, was=fragment.text, text=text)
+    return fragment.key
 
 
 def _confirm(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Settle a point that needs no change of the text."""
     if not request.form.get("matter"):
         raise UserError("doors.form_expired")
     forbidden = (point.matter.id for point in resolution.checks if point.why == FORBIDDEN)
@@ -251,7 +244,6 @@ def _add_recipients(
 def _relate(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Record that the resolution amends, replaces or annuls another."""
     name = name_in(request.form.get("notation", ""), request.form.get("year", ""))
     if (kind := request.form.get("kind")) not in KINDS:
         raise UserError("doors.form_expired")
@@ -270,7 +262,6 @@ def _relate(
 def _unrelate(
     tx: Change, request: PageRequest, resolution: VotedResolution, row: ResolutionWithText
 ) -> str:
-    """Delete one of the resolution's relations."""
     query = select(relations.c.id).filter_by(
         resolution=row.id, id=parse_id(request.form.get("relation", ""))
     )

@@ -1,8 +1,4 @@
-"""The adopted resolutions of a session, for the archive.
-
-An edition is one version of a paper that was submitted for signature. The open part of the record
-leaves out what happened behind closed doors.
-"""
+"""The adopted resolutions of a session, for the archive."""
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -32,7 +28,6 @@ class AdoptedResolution(Struct, frozen=True):
 
 
 def adopted_in(settings: Settings, office: Engine, account: Account) -> list[AdoptedResolution]:
-    """Return a session's adopted resolutions in agenda order, from what the office has stored."""
     with office.connect() as connection:
         resolutions = resolutions_of(connection, account)
         return [
@@ -63,7 +58,6 @@ def _adopted(connection: Connection, resolution: VotedResolution) -> AdoptedReso
 
 
 def build_preview(resolution: VotedResolution, now: int = 0) -> Official:
-    """Return the paper with a mark that says that it is not certified."""
     official = resolution.official(now)
     marks = official.mark, text("vi", "resolutions.uncertified")
     return replace(official, mark=" · ".join(filter(None, marks)), origin=resolution.origin)

@@ -1,9 +1,4 @@
-"""Finds the version of a draft that the delegates had at the vote, and reads its words.
-
-A dossier is the set of documents for an agenda item. A version is one upload of such a document,
-and its rendition is that file converted to pages. The text columns are those of a resolution's row
-in `texts`; `doubts` lists the reasons why a person should check what was read.
-"""
+"""Finds the version of a draft that the delegates had at the vote, and reads its words."""
 
 from collections.abc import Iterable
 
@@ -12,12 +7,11 @@ from sqlalchemy import ColumnElement, Connection, Engine, exists, select
 from hub.errors import UserError
 from hub.settings import Settings
 from office.decisions.record.resolutions.decided import DraftDecision
-from office.decisions.record.resolutions.store import detail_columns
+from office.decisions.record.resolutions.store import DraftColumns, detail_columns
 from office.decisions.record.resolutions.text.details import details_in
 from office.decisions.record.resolutions.text.extraction import extract_draft, read_pages
 from office.kit.changes import history
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.database.rows import Values
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.sessions.documents.access import NOT_SECRET, select_versions
 from office.sessions.documents.pipeline.tables import unfinished
@@ -60,7 +54,6 @@ def at_the_vote(
 
 
 def _withdrawn_by(connection: Connection, version: VersionDetails, moment: int) -> bool:
-    """Return whether a version had been withdrawn by this time."""
     past = history(connection, versions, version.id) if version.state == State.WITHDRAWN else []
     return any(
         revision.at <= moment and (revision.after or {}).get("state") == version.state
@@ -76,14 +69,13 @@ def version_of(connection: Connection, id: int | None) -> VersionDetails | None:
 
 
 def is_in_work(connection: Connection, rendition: int) -> bool:
-    """Return whether a file's pages are still being made, or its scans read."""
     queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
     return bool(
         connection.scalar(select(unfinished.c.job).filter_by(rendition=rendition).where(queued))
     )
 
 
-def read_if_ready(office: Engine, settings: Settings, id: int | None) -> Values | None:
+def read_if_ready(office: Engine, settings: Settings, id: int | None) -> DraftColumns | None:
     """Return the text columns for a version, or None while its pages are being made."""
     with office.connect() as connection:
         version = version_of(connection, id)
@@ -93,7 +85,7 @@ def read_if_ready(office: Engine, settings: Settings, id: int | None) -> Values 
     return read(office, settings, version) if version else {"doubts": []}
 
 
-def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
+def read(office: Engine, settings: Settings, version: VersionDetails) -> DraftColumns:
     """Return the text columns that a version fills. It may take seconds, so only jobs call it."""
     blocks, whole, how = blocks_of(office, settings, version)
     if not blocks:
@@ -101,14 +93,14 @@ def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
     with office.connect() as connection:
         annexed = _has_annexes(connection, version)
     _, draft = extract_draft(blocks)
-    tables = any(isinstance(piece.block, Table) or piece.annex for piece in draft)
+    tables = any(isinstance(fragment.block, Table) or fragment.annex for fragment in draft)
     doubts = {
         "scan": how == "scan",
         "layout": how and tables,
-        "annexes": annexed and not any(piece.annex for piece in draft),
+        "annexes": annexed and not any(fragment.annex for fragment in draft),
     }
-    result = {"draft": draft, "doubts": [why for why in doubts if doubts[why]]}
-    return result | detail_columns(details_in(whole))
+    reasons = [why for why in doubts if doubts[why]]
+    return {"draft": draft, "doubts": reasons, **detail_columns(details_in(whole))}
 
 
 def blocks_of(
@@ -144,6 +136,5 @@ def _from_word(docx: bytes) -> tuple[list[Block], list[Block]]:
 
 
 def _has_annexes(connection: Connection, version: VersionDetails) -> bool:
-    """Return whether the version's dossier has a document that is an annex."""
     identity = {"session": version.session, "item": version.item, "kind": Kind.ANNEX}
     return bool(connection.scalar(select(documents.c.id).filter_by(**identity).limit(1)))

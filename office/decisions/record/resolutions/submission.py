@@ -1,8 +1,4 @@
-"""Submits resolutions for certification, and files the issued one in its item's dossier.
-
-To submit is to typeset a resolution and send it for signature, which locks its text. A dossier is
-the set of documents for an agenda item. A `withheld` resolution was adopted in a closed sitting.
-"""
+"""Submits resolutions for certification, and files the issued one in its item's dossier."""
 
 from collections.abc import Sequence
 
@@ -116,7 +112,6 @@ def _printed(job: Job, resolution: VotedResolution) -> Official:
 
 
 def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
-    """Enter the typeset paper in the outgoing register, and return its id."""
     session, head = resolution.account.session, resolution.account.export.head.digest
     title, link = full_title(resolution.title), resolution.path
     if resolution.withheld:  # register, notices and mail reach people outside the closed sitting
@@ -129,13 +124,11 @@ def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
 
 
 def full_title(title: str) -> str:
-    """Return a title with the word for a resolution before it."""
     inline = title if title[1:2].isupper() else title[:1].lower() + title[1:]
     return text("vi", "resolutions.full_title", title=inline)
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
-    """Submit the job's items, and report how many were submitted."""
     session, items = job.args.session, job.args.items
     count = submit_items(
         job, account_of(job, session), items, ActingUser(job.owner or "", job.args.address)

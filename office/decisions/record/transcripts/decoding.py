@@ -1,7 +1,6 @@
 """Turns utterances into timed words with Whisper. Only child processes import this.
 
 A span is one utterance, as a range of samples. A window is several spans that are decoded together.
-Hints are names and terms that the speech may contain.
 """
 
 import math
@@ -34,8 +33,6 @@ OPENING = "Sau đây là nội dung."
 
 
 class Decoder:
-    """Transcribes sound with a loaded Whisper model."""
-
     def __init__(self, whisper: Any, *, timestamps: bool) -> None:
         self._whisper = whisper
         self._timestamps = timestamps
@@ -85,7 +82,6 @@ class Decoder:
         return _on_recording(without_inventions(words, prompt), spans, starts)
 
     def _generate(self, encoded: Any, prompt: str, beams: int, seconds: float) -> list[int]:
-        """Return the text tokens that the model writes for an encoded window."""
         previous = self._tokenizer.encode(f" {prompt}") if prompt else []
         start = self._whisper.get_prompt(
             self._tokenizer, previous, without_timestamps=not self._timestamps
@@ -111,15 +107,13 @@ class Decoder:
         )
         times = {at: step / self._whisper.tokens_per_second for at, step in result.alignments[::-1]}
         probabilities = result.text_token_probs
-        pieces: list[tuple[str, list[int]]] = []
+        joined: list[tuple[str, list[int]]] = []
         at = 0
-        for text, piece_tokens in zip(
-            *self._tokenizer.split_tokens_on_unicode(tokens), strict=True
-        ):
-            before, places = pieces.pop() if pieces and not text.startswith(" ") else ("", [])
-            spoken = range(at, at + len(piece_tokens)) if any(map(str.isalnum, text)) else ()
-            pieces.append((before + text, [*places, *spoken]))
-            at += len(piece_tokens)
+        for text, own_tokens in zip(*self._tokenizer.split_tokens_on_unicode(tokens), strict=True):
+            before, places = joined.pop() if joined and not text.startswith(" ") else ("", [])
+            spoken = range(at, at + len(own_tokens)) if any(map(str.isalnum, text)) else ()
+            joined.append((before + text, [*places, *spoken]))
+            at += len(own_tokens)
         return [
             Heard(
                 text.strip().replace("\ufffd", ""),
@@ -127,7 +121,7 @@ class Decoder:
                 times[places[-1] + 1],
                 math.prod(probabilities[place] for place in places),
             )
-            for text, places in pieces
+            for text, places in joined
             if places
         ]
 

@@ -48,22 +48,21 @@ FIELDS = 2000  # a box for each person
 
 
 class Circle(NamedTuple):
-    """A set of people across delegate groups, such as a committee, chosen with one checkbox."""
-
     name: str
     people: set[str]
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the form for issuing the chosen versions, with proposed recipients."""
     context = get_session(request)
     issuable = _issuable(request.db, request, context)
     named = recipients_by_document(request.db, issuable)
     circles = _circles(request.db, request, context.meeting)
-    papers = papers_in(folders_of(request.db, request, context))
+    filed = papers_in(folders_of(request.db, request, context))
     chosen = {version.document for version in issuable}
-    needed = [paper for paper in papers if paper.for_voters and paper.latest.document in chosen]
-    left_out = max((paper.left_out for paper in needed), default=0)
+    needed = [
+        document for document in filed if document.for_voters and document.latest.document in chosen
+    ]
+    left_out = max((document.left_out for document in needed), default=0)
     current = _current_values(issuable, named)
     proposed = dict(current)
     if "widen" in request.query:
@@ -90,7 +89,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PageRequest) -> Response:
-    """Issue the chosen versions, or show the form again with the refusal."""
     context = get_session(request)
     try:
         count = run_idempotent(request, lambda tx: _issue(tx, request, context))
@@ -103,7 +101,6 @@ def send(request: PageRequest) -> Response:
 
 
 def _issue(tx: Change, request: PageRequest, context: SessionContext) -> int:
-    """Check the form, set recipients and offline rule, and return how many were newly issued."""
     issuable, to = _issuable(tx.connection, request, context), request.form.get("to")
     require_unchanged(
         request, _watched_state(issuable, recipients_by_document(tx.connection, issuable))
@@ -144,7 +141,6 @@ def _issuable(
 
 
 def _is_closed(meeting: Meeting, issuable: list[DossierVersion]) -> bool:
-    """Return whether any of these versions would be closed business if it were issued now."""
     closed = closed_business(meeting, every_period(meeting)).items
     return sits_in_private(meeting) or any(version.item in closed for version in issuable)
 
@@ -164,7 +160,6 @@ def _watched_state(issuable: list[DossierVersion], named: dict[int, set[str]]) -
 def _current_values(
     issuable: list[DossierVersion], named: dict[int, set[str]]
 ) -> dict[str, Collection[str]]:
-    """Return the form values that would leave recipients and offline rule unchanged."""
     people, *others = {frozenset(named[version.document]) for version in issuable}
     offline, *differing = {version.offline for version in issuable}
     to = KEEP if others else "named" if people else "all"
@@ -175,25 +170,23 @@ def _current_values(
     }
 
 
-def _widened_values(meeting: Meeting, papers: list[FiledDocument]) -> dict[str, Collection[str]]:
+def _widened_values(meeting: Meeting, filed: list[FiledDocument]) -> dict[str, Collection[str]]:
     """Return form values that propose everybody as recipients.
 
     If a document went to most delegates by name, it was kept from guests, so only all delegates are
     proposed.
     """
     half = sum(person.mandate for person in meeting.people.values()) / 2
-    if any(not paper.latest.to_all and paper.left_out < half for paper in papers):
+    if any(not document.latest.to_all and document.left_out < half for document in filed):
         return {"to": ["named"], "circle": [DELEGATES]}
     return {"to": ["all"]}
 
 
 def _addressable(meeting: Meeting) -> list[Person]:
-    """Return the people who can be recipients: members and guests."""
     return [person for person in meeting.people.values() if {*person.roles} & (MEMBERS | GUESTS)]
 
 
 def _circles(connection: Connection, request: PageRequest, meeting: Meeting) -> dict[str, Circle]:
-    """Return all delegates, the Standing Committee and each committee, as far as they attend."""
     listed = _addressable(meeting)
     delegates = {person.id for person in listed if person.mandate}
     circles = {DELEGATES: Circle(text(request.user.language, "dossiers.to_delegates"), delegates)}

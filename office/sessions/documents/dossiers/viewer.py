@@ -1,7 +1,4 @@
-"""Shows a version in the office, one page at a time, with boxes around the searched words.
-
-A rendition is the PDF and the page pictures made from one uploaded file.
-"""
+"""Shows a version in the office, one page at a time, with boxes around the searched words."""
 
 from itertools import groupby
 
@@ -53,9 +50,9 @@ def read(request: PageRequest) -> Response:
     number = max(1, min(wanted, version.pages))
     page = find_page(request.db, version.rendition, number)
     tiles = tile_grids(request.db, version.rendition).get(number)
-    paper = _get_paper(request, version)
-    changes = changes_of(request.db, [version.id for version in paper.versions])
-    about = {"paper": paper, "changes": changes, "names": accounts.names(request.site.auth)}
+    document = _get_document(request, version)
+    changes = changes_of(request.db, [version.id for version in document.versions])
+    about = {"document": document, "changes": changes, "names": accounts.names(request.site.auth)}
     about["sections"] = load_sections(request, Slot.VERSION, f"version:{version.id}")
     shown: dict[str, object] = {
         "number": number,
@@ -73,7 +70,7 @@ def read(request: PageRequest) -> Response:
     is_private = version.session in request.site.sessions.schedule().private
     counted_roles = roles if is_private else roles | request.user.roles
     about["may_redact"] = RECORD_KEEPERS & counted_roles
-    step = next_step_context(roles, [paper] if paper.latest.id == version.id else [])
+    step = next_step_context(roles, [document] if document.latest.id == version.id else [])
     return render_page(request, "read", roles, version=version, **about, **shown, **sought, **step)
 
 
@@ -94,7 +91,7 @@ def _get_version(request: PageRequest) -> VersionWithOutline:
     return version
 
 
-def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
+def _get_document(request: PageRequest, version: VersionDetails) -> FiledDocument:
     """Return a version's document, with all its versions that the user may see.
 
     For an organizer of a session that has not closed, a restricted document also says how many
@@ -108,14 +105,15 @@ def _get_paper(request: PageRequest, version: VersionDetails) -> FiledDocument:
     if is_ahead and is_organizer and not version.to_all:
         folders = folders_of(request.db, request, get_session_by_number(request, version.session))
         return next(
-            paper for paper in papers_in(folders) if paper.latest.document == version.document
+            document
+            for document in papers_in(folders)
+            if document.latest.document == version.document
         )
     visible = findable(reader_of(request)) & (versions.c.document == version.document)
     return papers_where(request.db, visible)[0]
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:
-    """Return the numbers of the pages that have every phrase of a query."""
     if not query.phrases:
         return []
     indexed = select(pages.c.number).join(page_terms, page_terms.c.id == pages.c.id)
@@ -125,7 +123,6 @@ def _pages_with(connection: Connection, rendition: int, query: Query) -> list[in
 
 
 def _boxes(query: Query, page: RenditionPage | None) -> list[Word]:
-    """Return one box for each run of sought words on a line."""
     if page is None or not query.words:
         return []
 
@@ -138,6 +135,5 @@ def _boxes(query: Query, page: RenditionPage | None) -> list[Word]:
 
 
 def _widen_over(words: list[Word]) -> Word:
-    """Return the first word with its box widened over all the words."""
     left, right = min(word.x for word in words), max(word.x + word.width for word in words)
     return words[0]._replace(x=left, width=right - left)

@@ -1,11 +1,5 @@
-"""Files an uploaded document by itself if all guesses about it are sure.
+"""Files an uploaded document by itself if all guesses about it are sure."""
 
-Other files go to the clerk's review. This decision is called sorting. It waits for the file's
-rendition, the pages made from it. A twin is another file of the session with the same text, or with
-another draft of it.
-"""
-
-from msgspec import to_builtins
 from sqlalchemy import Connection, Engine, func, select
 
 from db.engine import write
@@ -16,7 +10,6 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import State, jobs
-from office.sessions.documents.content import Remark
 from office.sessions.documents.intake.agenda import stored_agenda
 from office.sessions.documents.intake.duplicates import find_twin
 from office.sessions.documents.intake.proposals import (
@@ -28,8 +21,8 @@ from office.sessions.documents.intake.proposals import (
 from office.sessions.documents.intake.queue import (
     STAGE,
     WITH_RENDITION,
-    Arrival,
-    find_arrival,
+    IntakeDetails,
+    find_file,
     of_session,
 )
 from office.sessions.documents.intake.tables import Stage, arrivals
@@ -42,7 +35,6 @@ _READING = STAGE.in_([Stage.READING])
 
 
 def queue_sorting(connection: Connection) -> None:
-    """Queue the sorting job right behind the rendition that was just queued."""
     enqueue(connection, SORT, at=AFTER_OTHERS)
 
 
@@ -54,7 +46,6 @@ def needs_sorting(connection: Connection) -> bool:
 
 
 def queue_sorting_if_needed(connection: Connection) -> None:
-    """Queue the sorting job for a little later, if `needs_sorting`."""
     if needs_sorting(connection):
         enqueue(connection, SORT, at=queue_time(connection) + AGAIN)
 
@@ -65,7 +56,7 @@ def _sort_all(job: Job) -> None:
     while True:
         job.progress(0, 0)
         with job.office.connect() as connection:
-            file = find_arrival(connection, ready)
+            file = find_file(connection, ready)
         if file is None:
             break
         _sort(job.office, file)
@@ -73,8 +64,7 @@ def _sort_all(job: Job) -> None:
         queue_sorting_if_needed(connection)
 
 
-def _sort(office: Engine, file: Arrival) -> None:
-    """File one file as a document, or send it to review if anything is in doubt."""
+def _sort(office: Engine, file: IntakeDetails) -> None:
     with office.connect() as connection:
         seen = _count_sorted(connection, file.session)
         proposal = propose(connection, file, stored_agenda(connection, file.session))
@@ -83,8 +73,7 @@ def _sort(office: Engine, file: Arrival) -> None:
         if _count_sorted(tx.connection, file.session) != seen:
             return  # another worker may just have filed its twin: look again
         if doubt := doubt_of(tx.connection, file, proposal, twin):
-            result = {"why": to_builtins(Remark(doubt)), "twin": to_builtins(twin)}
-            move_to_stage(tx.connection, file, Stage.REVIEW, **result)
+            move_to_stage(tx.connection, file, Stage.REVIEW, doubt=doubt, twin=twin)
         else:
             version = file_as_document(tx, file, proposal.facts(file.session, proposal.item or ""))
             if version and file.send:
@@ -92,7 +81,6 @@ def _sort(office: Engine, file: Arrival) -> None:
 
 
 def _count_sorted(connection: Connection, session: int) -> int:
-    """Count a session's files that have been filed or sent to review."""
     done = arrivals.c.stage.in_([Stage.REVIEW, Stage.FILED])
     return connection.execute(select(func.count()).where(of_session(session), done)).scalar_one()
 

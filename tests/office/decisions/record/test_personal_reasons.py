@@ -11,7 +11,7 @@ from office.decisions.record.account import Part
 from office.decisions.record.annexes.files import annex_contents
 from office.decisions.record.archive import verify
 from office.decisions.record.archive.record import record_of, write_record
-from office.decisions.record.drafting import draft
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.rules import Entry, ManualEdit, apply_edits, screened
 from office.decisions.record.personal_reasons import states_any, trace_of, without_reasons
 from office.text.official.document import Style
@@ -82,5 +82,5 @@ def test_an_edit_from_an_earlier_release_loses_its_reason_and_needs_no_second_lo
     stored |= {"original": was, "text": f"{was} Đã báo cáo.", "reason": "", "author": "", "at": 0}
     edited = apply_edits([Entry(line, line.text)], [msgspec.convert(stored, ManualEdit)])
     [entry] = screened(edited, account.personal_reasons)
-    assert (entry.line.text, entry.warning) == (f"{line.text} Đã báo cáo.", "")
+    assert (entry.paragraph.text, entry.warning) == (f"{line.text} Đã báo cáo.", "")
     assert "Nằm viện" not in repr(entry)

@@ -1,8 +1,4 @@
-"""The places in a session that a correction would change, and the replacements made so far.
-
-A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase. A
-batch is all that one submitted form replaced.
-"""
+"""The places in a session that a correction would change, and the replacements made so far."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -50,15 +46,12 @@ class Replacement(NamedTuple):
 
 
 class SessionText:
-    """The current text of those speeches of a session that the caller may edit."""
-
     def __init__(self, connection: Connection, session: int, speeches: Iterable[str]) -> None:
         texts = speech_texts(connection, session)
         self._words = {id: texts[id].text.split() for id in speeches if id in texts}
         self._confirmed = {id for id, text in texts.items() if text.confirmed}
 
     def count(self, correction: Correction) -> int:
-        """Return how many places a correction would change."""
         return sum(1 for words in self._words.values() for _ in find_matches(words, correction))
 
     def needs_accents(self, correction: Correction) -> bool:
@@ -75,7 +68,6 @@ class SessionText:
         return places
 
     def _in_context(self, speech: str, matches: Iterable[Match]) -> Iterator[Place]:
-        """Yield each match with the words around it, and a key that identifies it."""
         words, confirmed = self._words[speech], speech in self._confirmed
         contexts = {
             match: (
