@@ -1,8 +1,4 @@
-"""The confirmation page for an action that cannot be undone.
-
-A subject is the key of a row, such as `petition:12`. Its dependents are the open tasks and public
-pages that a change to that row would affect.
-"""
+"""The confirmation page for an action that cannot be undone."""
 
 from collections.abc import Callable, Collection
 from urllib.parse import urlencode

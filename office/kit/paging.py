@@ -51,7 +51,6 @@ class Paginator:
         return f"{self._path}?{urlencode({**self._query, 'page': number - 1 + self._first})}"
 
     def slice[T](self, rows: Sequence[T]) -> Sequence[T]:
-        """Return this page's part of all rows."""
         return rows[self.offset : self.end]
 
 

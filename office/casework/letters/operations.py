@@ -1,9 +1,4 @@
-"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline.
-
-A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
-the official document that the Office sends for it. The body is the authority that must settle the
-letter. A limit is a legal time limit, stored in the letter's `due` columns.
-"""
+"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline."""
 
 from datetime import date
 
@@ -59,7 +54,6 @@ def record_earlier(tx: Change, letter_id: int, step: NewStep, due: date | None =
 
 
 def _apply(tx: Change, letter: Letter, step: NewStep, values: Values, *, with_paper: bool) -> int:
-    """Write `values` to the letter, store the step, and return the step's id."""
     store.amend(tx, letter.id, **values, backlog=False)
     step = structs.replace(step, body=step.body or values.get("body", letter.body))
     paper = _enter_paper(tx, letter, step) if with_paper else None
@@ -83,9 +77,16 @@ def correct(tx: Change, id: int) -> int:
     newer = texts.last_editions(connection, [subject]).get(subject)
     if newer and newer.state not in VOID:
         raise UserError("outgoing.moved_on")
-    copied = {name: getattr(issued, name) for name in ("link", "series", "title", "signer")}
-    changed = {"subject": subject, "recipients": list(issued.recipients), "note": _note()}
-    paper = outgoing.enter(tx, copied | changed, tx.by.actor)
+    entry = outgoing.EnteredPaper(
+        subject=subject,
+        link=issued.link,
+        series=issued.series,
+        title=issued.title,
+        signer=issued.signer,
+        recipients=list(issued.recipients),
+        note=_note(),
+    )
+    paper = outgoing.enter(tx, entry, tx.by.actor)
     signed = {"capacity": old.capacity, "signer": old.signer}
     step = NewStep(
         act=Act.CORRECT, day=localtime(tx.now).date(), notation=issued.notation, **signed
@@ -150,7 +151,7 @@ def _resumed_limit(connection: Connection, letter: Letter, day: date) -> Values:
 
 def _enter_paper(tx: Change, letter: Letter, step: NewStep) -> int:
     """Enter a step's paper in the outgoing register, which never gets the writer's name."""
-    paper = {
+    paper: outgoing.EnteredPaper = {
         "subject": f"letter:{letter.id}",
         "link": f"{store.PATH}/{letter.id}",
         "series": own_series(SERIES[step.act]),

@@ -1,7 +1,6 @@
 """Reads the outlines of communes from GeoJSON, and names what it has to leave out.
 
-A ring is a closed line of positions; a commune's outline is one or more rings. A fault is a feature
-that is left out, with the reason.
+A ring is a closed line of positions; a commune's outline is one or more rings.
 """
 
 import json

@@ -1,7 +1,4 @@
-"""Loads the records of two people who were mistaken for one and have been parted.
-
-To part them is to give the later of the two an id of their own.
-"""
+"""Loads the records of two people who were mistaken for one and have been parted."""
 
 from datetime import date
 from typing import NamedTuple

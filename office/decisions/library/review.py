@@ -1,15 +1,11 @@
-"""What a person decides about imported acts and their proposed relations.
-
-A relation is what one act does to another, such as amending or repealing it. The parser proposes
-it, and a clerk confirms or rejects it. Its target is the act that it changes, and its candidates
-are the acts that fit the citation. An entered act was typed or imported into the register, not
-adopted at a session here.
-"""
+"""What a person decides about imported acts and their proposed relations."""
 
 from collections.abc import Collection
+from datetime import date
 from textwrap import shorten
-from typing import Any
+from typing import Unpack
 
+from msgspec import UNSET, UnsetType
 from sqlalchemy import Connection, Text, cast, select
 
 from hub.errors import UserError
@@ -18,7 +14,7 @@ from office.decisions.library.tables import WAITING, other_texts
 from office.decisions.record.life import operations
 from office.decisions.record.life.queries import life_of
 from office.decisions.record.life.rules import AFTER_CHECK, LinkState, Stage, entered_key
-from office.decisions.record.life.tables import entered, link_passages, links, own_readings, stages
+from office.decisions.record.life.tables import entered, link_passages, links, own_readings
 from office.decisions.record.resolutions.effect import Effects, IssuedResolution, Relation
 from office.decisions.record.resolutions.register import (
     DOUBTED,
@@ -49,23 +45,20 @@ TO_DECIDE = PROPOSED & (
 )
 
 
-def correct_act(tx: Change, id: int, **facts: Any) -> None:
-    """Save a clerk's corrections of an entered act.
-
-    `facts` are columns of `entered`, and `effective`. An empty `issuer` is an unknown one.
-    """
-    key = entered_key(id)
+def correct_act(
+    tx: Change,
+    id: int,
+    *,
+    effective: date | UnsetType | None = UNSET,
+    **facts: Unpack[operations.ActColumns],
+) -> None:
+    """Save a clerk's corrections of an entered act. An empty `issuer` is an unknown one."""
     if "issuer" in facts:
         facts["issuer"] = operations.stored_issuer(tx.connection, facts["issuer"])
-    if "effective" in facts:
-        query = select(stages).filter_by(resolution=key, stage=Stage.IN_FORCE)
-        stage = tx.connection.execute(query).first()
-        if day := facts.pop("effective"):
-            operations.mark(tx, key, Stage.IN_FORCE, day, stage.paper if stage else "")
-        elif stage:
-            tx.delete(stages, stage.id)
+    if effective is not UNSET:
+        operations.set_stage_day(tx, entered_key(id), Stage.IN_FORCE, effective)
     if facts:
-        operations.update_act(tx, id, facts)
+        operations.update_act(tx, id, **facts)
 
 
 def confirm_acts(tx: Change, ids: Collection[int]) -> int:
@@ -108,12 +101,10 @@ def refuse_if_text_waits(connection: Connection, key: str) -> None:
 
 
 def load_other_files(connection: Connection, key: str) -> list[str]:
-    """Return the digests of the files of an act's other texts."""
     return list(filter(None, connection.scalars(select(other_texts.c.file).filter_by(act=key))))
 
 
 def name_acts(connection: Connection, keys: Collection[str]) -> dict[str, str]:
-    """Return each act's number and the start of its title, by key."""
     acts = ActIndex.load(connection, [], keys).by_key
     return {
         key: shorten(f"{act.notation} {act.title}", NAME_LENGTH, placeholder="…")
@@ -131,7 +122,6 @@ def load_relations(connection: Connection, ids: Collection[int]) -> list[Relatio
 
 
 def load_passages(connection: Connection, ids: Collection[int]) -> dict[int, str]:
-    """Return the words from which these relations were proposed, by id."""
     rows = connection.execute(select(link_passages).where(link_passages.c.id.in_(ids)))
     return {row.id: row.text for row in rows}
 

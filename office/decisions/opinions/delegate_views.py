@@ -1,8 +1,4 @@
-"""A delegate answers a form until its deadline, and reads the result that the office passes on.
-
-A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
-deadline. Its result is submitted to the council's leaders, or shared with all who were asked.
-"""
+"""A delegate answers a form until its deadline, and reads the result that the office passes on."""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -36,7 +32,6 @@ def detail(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def answer(request: PageRequest) -> Response:
-    """Save a delegate's answer in place of any earlier one, while the form is open."""
     try:
         with write(request.site.office) as connection:
             inquiry = _get_user_inquiry(connection, request)

@@ -1,4 +1,5 @@
 """The papers and the roster's changes that follow from elections and reliefs from office.
 
-The roster is the office's list of delegates and their posts. A relief removes somebody from a post.
+A relief removes somebody from a post. A result has fallen once it is annulled or replaced. A higher
+authority must ratify (approve) some decisions.
 """

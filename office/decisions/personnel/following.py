@@ -1,11 +1,4 @@
-"""Keeps the roster's posts in line with the results of elections and reliefs from office.
-
-A result has "fallen" once it is annulled or replaced.
-
-The roster is the office's list of delegates and their posts. A decision is what one vote decided
-about one person, such as an election to a post. To enter it is to change the roster accordingly. A
-change is one logged, undoable transaction.
-"""
+"""Keeps the roster's posts in line with the results of elections and reliefs from office."""
 
 from collections.abc import Collection
 from contextlib import suppress
@@ -114,20 +107,17 @@ def take_back_fallen(site: Site, user: ActingUser | None, number: int, meeting: 
 
 
 def _declarer(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
-    """Return who declared a vote's result."""
     declared = event.c.name.in_(DECLARATIONS) & (event.c.at == meeting.votes[vote].declared_at)
     return _author(site, number, declared)
 
 
 def _annuller(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
-    """Return who annulled a vote, or declared the one that replaced it."""
     if later := results_of(meeting).replaced_by(vote):
         return _declarer(site, number, meeting, later[-1])
     return _author(site, number, event.c.number == meeting.votes[vote].annulled_event)
 
 
 def _author(site: Site, number: int, which: ColumnElement[bool]) -> ActingUser:
-    """Return the actor of an event in a session's journal."""
     query = select(event.c.actor).where(event.c.meeting == number, which)
     with site.auth.engine.connect() as connection:
         return ActingUser(connection.scalar(query.limit(1)) or HUB_ACTOR, "")
@@ -148,10 +138,10 @@ def _take_back(
     undone: list[int] = []
     affected: set[tuple[str, str]] = set()
     for change in sorted(by_change):
-        subjects = _subjects(connection, change, by_change[change])
-        if not undone or subjects & affected:
+        targets = _targets(connection, change, by_change[change])
+        if not undone or targets & affected:
             undone.append(change)
-            affected |= subjects
+            affected |= targets
     for change in reversed(undone):
         with change_within(connection, user, now) as tx:
             tx.undo(change, own_only=False)
@@ -160,7 +150,7 @@ def _take_back(
             roster.enter(connection, user, now, business.number, decision)
 
 
-def _subjects(
+def _targets(
     connection: Connection, change: int, decisions: Collection[Decision]
 ) -> set[tuple[str, str]]:
     """Return the people, and the posts with a single holder, that a change concerns.

@@ -1,10 +1,4 @@
-"""What is left to do after personnel votes: for the page, the session's checklist and Today.
-
-Today is each user's page of to-dos. A matter is the personnel business of one agenda item. A
-decision is what one vote decided about one person, such as an election to a post. It must be
-entered in the roster (the list of delegates and posts), and may need ratification by a higher
-authority.
-"""
+"""What is left to do after personnel votes: for the page, the session's checklist and Today."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -18,7 +12,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from office.council.roster.permissions import KEEPERS
 from office.decisions.personnel.following import lacking
-from office.decisions.personnel.papers import request_subject
+from office.decisions.personnel.papers import request_topic
 from office.decisions.personnel.queries import Matter, PersonnelBusiness
 from office.decisions.personnel.roster import Update
 from office.decisions.personnel.rules import Decision, files_for, read_decisions
@@ -51,7 +45,6 @@ def _todo(
 
 
 def proposed(request: PageRequest, business: PersonnelBusiness) -> list[Decision]:
-    """Return the decisions that wait for this user to enter them in the roster."""
     if not request.user.may(KEEPERS) or business.wrongly_entered:
         return []
     is_administrator = Role.ADMINISTRATOR in request.user.roles
@@ -82,7 +75,6 @@ def next_steps(request: PageRequest, business: PersonnelBusiness) -> Iterator[To
 def _resolution_steps(
     request: PageRequest, business: PersonnelBusiness, matter: Matter
 ) -> Iterator[Todo]:
-    """Yield the next step for a matter's resolution: to draft it, redraft it, or vote on it."""
     is_open = business.meeting.session.stage is not Stage.CLOSED
     anchor = f"m{matter.key}"
     # An election's resolution needs no draft: its text follows from the result.
@@ -97,10 +89,9 @@ def _resolution_steps(
 def _ratification_steps(
     request: PageRequest, business: PersonnelBusiness, matter: Matter
 ) -> Iterator[Todo]:
-    """Yield the next step for each of a matter's requests for ratification."""
     for ratification in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
-        detail = f"{ratification.authority}: {request_subject(ratification)}"
+        detail = f"{ratification.authority}: {request_topic(ratification)}"
         if ratification.void:
             yield todo("void")(path=paper_path(ratification.subject))
         elif ratification.waiting and ratification.sent:
@@ -112,7 +103,6 @@ def _ratification_steps(
 
 
 def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
-    """Yield the user's recent sessions that are loaded or may have personnel business."""
     sessions = request.site.sessions
     schedule, loaded = sessions.schedule(), sessions.meetings()
     for number in sorted(schedule.plenary):
@@ -135,7 +125,6 @@ def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's next steps in each recent session that has decided on people."""
     for number, meeting in _recent_sessions(request):
         if read_decisions(meeting)[0]:
             business = PersonnelBusiness(request.db, number, meeting)
@@ -143,7 +132,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the session checklist's line on personnel business, if the session has any."""
     meeting = context.meeting
     announced = any(files_for(item.title) for item in meeting.items.values())
     if meeting.host or not context.roles & ORGANIZERS:

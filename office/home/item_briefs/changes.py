@@ -1,8 +1,4 @@
-"""Quotes the clauses in which two versions of a paper differ.
-
-The result is an extract: the chosen quotations, and the number of all changes. A lead-in is the
-sentence that introduces a list.
-"""
+"""Quotes the clauses in which two versions of a document differ."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -13,7 +9,7 @@ from msgspec.structs import replace
 
 from office.home.item_briefs.paragraphs import Paragraph
 from office.home.item_briefs.quotations import LONGEST, LONGEST_HEADING, Extract, Quotation
-from office.home.item_briefs.shapes import Piece
+from office.home.item_briefs.shapes import Fragment
 from office.sessions.documents.compare.clauses import Clause, Place
 from office.sessions.documents.compare.rules import CellChange, ClauseDiff, Fate, merged_words
 
@@ -68,7 +64,6 @@ def _quote_clause(
 
 
 def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
-    """Quote each table row's changed cells under the row's name, each after its column's title."""
     rows: dict[tuple[Place, Fate, int, int], list[CellChange]] = {}
     for difference in changed:
         clause = difference.new or difference.old
@@ -79,15 +74,15 @@ def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
             )
             rows.setdefault((clause.place, fate, cell.page, cell.y), []).append(cell)
     for (place, fate, page, y), cells in rows.items():
-        pieces: list[Piece] = []
+        fragments: list[Fragment] = []
         for cell in cells:
-            pieces.append(("\n" * bool(pieces) + (cell.column and f"{cell.column}: "), ""))
+            fragments.append(("\n" * bool(fragments) + (cell.column and f"{cell.column}: "), ""))
             is_reworded = fate is Fate.CHANGED
-            pieces += (
+            fragments += (
                 merged_words(cell.old, cell.new) if is_reworded else [(cell.old or cell.new, "")]
             )
         quotation = Quotation(
-            pieces=[piece for piece in pieces if piece[0]],
+            pieces=[fragment for fragment in fragments if fragment[0]],
             lead=[cells[0].row],
             article=place.article,
             clause=place.clause,
@@ -101,7 +96,6 @@ def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
 
 
 def _is_renumbering(cell: CellChange) -> bool:
-    """Return whether a cell only numbers its row."""
     return cell.column.upper().replace(" ", "") in ("STT", "TT", "SỐTT")
 
 
@@ -113,7 +107,6 @@ def _rank_of_row(row: Quotation) -> int:
 
 
 def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:
-    """Return whether a clause's text runs on into the cells of a table below it."""
     return any(
         cell.in_table and cell.parent and f"{cell.parent.words} {cell.text}" in clause.text
         for cell in paragraphs
@@ -121,7 +114,6 @@ def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:
 
 
 def _height_on_page(clause: Clause, paragraphs: Sequence[Paragraph]) -> int:
-    """Return the `y` of the paragraph with which a clause begins, or 0 if none is found."""
     for paragraph in paragraphs:
         if paragraph.page == clause.page and clause.text.startswith(paragraph.words[:OPENING]):
             return paragraph.y
@@ -140,7 +132,6 @@ def _rank(difference: ClauseDiff) -> int:
 
 
 def _lead_ins(clause: Clause, clauses: Sequence[Clause]) -> list[str]:
-    """Return the heading or lead-in of the article and the clause that a unit belongs to."""
     above: dict[int, str] = {}
     for other in clauses:
         if other is clause:

@@ -1,8 +1,4 @@
-"""Cuts whole clauses out of a paper, with everything that limits them.
-
-A clause here is a paragraph with its list and with any conditions or exceptions that follow it. A
-lead-in introduces a list. A quotation's `lead` is the headings and lead-ins above it.
-"""
+"""Cuts whole clauses out of a document, with everything that limits them."""
 
 import re
 from collections.abc import Sequence
@@ -18,7 +14,7 @@ from office.home.item_briefs.paragraphs import (
     UNNUMBERED,
     Paragraph,
 )
-from office.home.item_briefs.shapes import Piece
+from office.home.item_briefs.shapes import Fragment
 from office.sessions.documents.content import GRID
 
 LONGEST = 1400  # letters; a longer clause is left out, never shortened
@@ -34,9 +30,9 @@ _PREAMBLE = re.compile(r"(?:báo cáo|có ý kiến|tổng hợp)[^.:]{0,90} nh�
 
 
 class Quotation(Struct, frozen=True, kw_only=True):
-    """Whole paragraphs of a paper, one a line, and the place where they begin."""
+    """Whole paragraphs of a document, one a line, and the place where they begin."""
 
-    pieces: list[Piece]
+    pieces: list[Fragment]
     lead: list[str] = []
     article: str = ""
     clause: str = ""
@@ -54,8 +50,6 @@ class Quotation(Struct, frozen=True, kw_only=True):
 
 
 class Extract(Struct, frozen=True):
-    """What was chosen from a paper, and among how many clauses or changes."""
-
     quotations: list[Quotation] = []
     total: int = 0
 
@@ -80,7 +74,6 @@ def clause_at(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]
 
 
 def _follows_item(paragraph: Paragraph) -> bool:
-    """Return whether a paragraph is plain text that stands under an item of a list."""
     is_plain = paragraph.level == UNNUMBERED and not paragraph.in_table
     after_item = paragraph.parent is not None and paragraph.parent.is_item
     return is_plain and after_item and not ENACTED.match(paragraph.text)
@@ -114,7 +107,7 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
         return None
     stands_alone = ENACTED.match(first.text)  # it merely follows the last article
     leads = [above for above in first.ancestors if _governs(above) and not stands_alone]
-    # The paper opens at the lead-in, if that is on the same page.
+    # The document opens at the lead-in, if that is on the same page.
     lead_in = leads[-1] if leads and leads[-1].opens_list else first
     return Quotation(
         pieces=_marked(text, strong) if strong else [(text, "")],
@@ -129,7 +122,6 @@ def quote(clause: Sequence[Paragraph], strong: re.Pattern[str] | None = None) ->
 
 
 def article_of(paragraph: Paragraph) -> str:
-    """Return the number of the paper's own article in which a paragraph stands, or ""."""
     for above in (*paragraph.ancestors, paragraph):
         if not above.amending and (number := NUMBERS[ARTICLE].match(above.text)):
             return number[1]
@@ -137,14 +129,12 @@ def article_of(paragraph: Paragraph) -> str:
 
 
 def _clause_number(paragraph: Paragraph) -> str:
-    """Return the number of the paper's own clause in which a paragraph stands, or ""."""
     unquoted = (other for other in (*paragraph.ancestors, paragraph) if not other.amending)
     numbers = (re.match(r"\w+", other.text) for other in unquoted if other.level == CLAUSE)
     return next((number[0] for number in numbers if number), "")
 
 
 def _governs(above: Paragraph) -> bool:
-    """Return whether the paragraphs below depend on this one, as on "Không áp dụng đối với:"."""
     is_sentence = above.text.endswith(".") and len(above.text) > LONGEST_HEADING
     is_preamble = (
         above.parent is None and above.level == UNNUMBERED and _PREAMBLE.search(above.text)
@@ -152,10 +142,10 @@ def _governs(above: Paragraph) -> bool:
     return bool(above.words) and not is_preamble and (above.opens_list or not is_sentence)
 
 
-def _marked(text: str, strong: re.Pattern[str]) -> list[Piece]:
-    """Split a text into pieces, with each match of a pattern marked as strong."""
-    pieces, end = [], 0
+def _marked(text: str, strong: re.Pattern[str]) -> list[Fragment]:
+    """Split a text into fragments, with each match of a pattern marked as strong."""
+    fragments, end = [], 0
     for match in strong.finditer(text):
-        pieces += [(text[end : match.start()], ""), (match[0], "strong")]
+        fragments += [(text[end : match.start()], ""), (match[0], "strong")]
         end = match.end()
-    return [piece for piece in (*pieces, (text[end:], "")) if piece[0]]
+    return [fragment for fragment in (*fragments, (text[end:], "")) if fragment[0]]

@@ -1,8 +1,4 @@
-"""Makes the parts of a brief that hold the promises and petitions linked to its item.
-
-A brief is a one-page digest of an agenda item. Petitions come from voters, and promises from the
-bodies that answer to the council. The ledger is the record that follows up those promises.
-"""
+"""Makes the parts of a brief that hold the promises and petitions linked to its item."""
 
 from collections.abc import Collection, Iterator
 from functools import partial
@@ -14,8 +10,8 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.casework.petitions.meetings.store import OWN as VOTERS
 from office.casework.petitions.tables import petitions
-from office.home.item_briefs.papers import SHOWN
-from office.home.item_briefs.shapes import Line, Part, PartName
+from office.home.item_briefs.quoted_parts import SHOWN
+from office.home.item_briefs.shapes import Entry, Part, PartName
 from office.home.item_briefs.tables import links
 from office.home.my_work.briefing.content import describe_petitions
 from office.home.my_work.briefing.places import Places, constituency
@@ -33,24 +29,23 @@ Place = tuple[int, str]  # a session and an item
 def record_parts(
     request: PageRequest, connection: Connection, places: Collection[Place], language: str
 ) -> Iterator[Part]:
-    """Yield the linked promises and petitions, those of the reader's own communes first."""
     promise_ids, petition_ids = _linked(connection, places)
     if not (promise_ids or petition_ids):
         return
     communes = constituency(connection, request)
     own_petitions = communes.petition_ids(connection) if petition_ids else set()
-    lines = {
+    entries = {
         PartName.PROMISES: _promises(request, connection, promise_ids, communes, language),
         PartName.PETITIONS: _petitions(request, connection, petition_ids, own_petitions, language),
     }
-    for name, found in lines.items():
+    for name, found in entries.items():
         title = text(language, f"item_briefs.part_{name}")
         yield Part(name=name, title=title, lines=sorted(found, key=_is_elsewhere), shown=SHOWN)
 
 
-def _is_elsewhere(line: Line) -> bool:
-    """Return whether a line is not about the reader's own communes. Only those have a label."""
-    return not line.label
+def _is_elsewhere(entry: Entry) -> bool:
+    """Return whether an entry is not about the reader's own communes. Only those have a label."""
+    return not entry.label
 
 
 def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str], set[int]]:
@@ -82,15 +77,14 @@ def _linked(connection: Connection, places: Collection[Place]) -> tuple[set[str]
 
 def _promises(
     request: PageRequest, connection: Connection, ids: set[str], communes: Places, language: str
-) -> Iterator[Line]:
-    """Yield a line for each of these promises that the reader may know of."""
+) -> Iterator[Entry]:
     if not (ids and module_on("supervision")):
         return
     t = partial(text, language)
     for promise, _, judgement in judged_promises(connection, request.today):
         if promise.id in ids and request.user.knows_of(promise.session):
             is_local = not communes.everywhere and communes.are_named_in(promise.text)
-            yield Line(
+            yield Entry(
                 key=f"promise:{promise.id}",
                 pieces=[(promise.text, "")],
                 label=t("item_briefs.own_commune") if is_local else "",
@@ -105,14 +99,13 @@ def _promises(
 
 def _petitions(
     request: PageRequest, connection: Connection, ids: set[int], local_ids: set[int], language: str
-) -> Iterator[Line]:
-    """Yield a line for each of these petitions."""
+) -> Iterator[Entry]:
     if not (ids and module_on("petitions")):
         return
     has_sheet = may_see(request.site, request.user, VOTERS)
     for petition in describe_petitions(connection, request.today, ids, language):
         is_local = petition.id in local_ids
-        yield Line(
+        yield Entry(
             key=f"petition:{petition.id}",
             pieces=[(petition.text, "")],
             label=text(language, "item_briefs.own_commune") if is_local else "",

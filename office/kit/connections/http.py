@@ -219,7 +219,6 @@ def _read(response: httpx2.Response, limit: int, deadline: float) -> Iterator[by
 
 
 def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
-    """Turn the client's error into a `ServiceError` that says what went wrong."""
     if isinstance(error, httpx2.ConnectError | httpx2.ConnectTimeout | httpx2.ProxyError):
         return ServiceError(
             _connect_reason(error), certificate_fault(error), temporary=True, host=host
@@ -230,7 +229,6 @@ def _explain(error: httpx2.HTTPError, host: str) -> ServiceError:
 
 
 def _connect_reason(error: BaseException | None) -> str:
-    """Return the catalogue key that says why a connection could not be made."""
     while error:
         if isinstance(error, socket.gaierror):
             return "connections.no_host"

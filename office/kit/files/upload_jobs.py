@@ -1,7 +1,4 @@
-"""The job that assembles an upload's parts, stores the file and passes it to its handler.
-
-A change is a transaction that is recorded in the change log.
-"""
+"""The job that assembles an upload's parts, stores the file and passes it to its handler."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -65,7 +62,6 @@ def _receive(
     then: UploadSequel | None,
     job: Job[UploadArgs],
 ) -> Outcome | None:
-    """Check and store a completed upload, then call `keep` and `then` with it."""
     with job.office.connect() as connection:
         upload = fetch_first(
             connection, StoredUpload, select(uploads).filter_by(id=job.args.upload)
@@ -96,7 +92,6 @@ def _receive(
 
 
 def delete_parts(job: Job, upload: StoredUpload) -> None:
-    """Delete an upload's parts from the store, ignoring errors."""
     with suppress(OSError):  # the clean-up job deletes any that remain
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
@@ -113,7 +108,6 @@ def _save(job: Job, upload: StoredUpload, content: IO[bytes]) -> str:
 
 
 def _decrypt_part(job: Job, upload: StoredUpload, part: Iterator[bytes]) -> Iterator[bytes]:
-    """Return the chunks of one part, decrypted if the upload is an encrypted one."""
     if SEALED not in upload.args:
         return part
     try:

@@ -2,10 +2,6 @@
 
 A form with the field `review` is interrupted by that page, and sent again with the choices.
 Without the field, the defaults apply at once.
-
-The leaver is a person who loses an account, a role or a post, as a `Departure` describes. A holding
-is a kind of thing that is assigned to people, such as tasks or permits, and a thing (`Held`) is one
-of that kind. A choice is to keep it, to end it, or to give it to a colleague.
 """
 
 from collections.abc import Iterator, Sequence
@@ -34,26 +30,22 @@ REVIEW, REVIEWED, CHOICE = "review", "reviewed", "held:"
 END, KEEP, TO = "end", "keep", "to:"
 
 
-class ChoiceLine(NamedTuple):
-    """A line of the review page: things of one kind that share one form field and its options."""
-
+class ChoiceRow(NamedTuple):
     field: str
     things: Sequence[Held]
     options: dict[str, str]
     chosen: str
 
 
-class HoldingLines(NamedTuple):
-    """The lines of the review page for one kind of holding."""
-
+class HoldingRows(NamedTuple):
     holding: Holding
-    lines: list[ChoiceLine]
+    rows: list[ChoiceRow]
 
 
 class ReviewNeeded(Exception):
     """Rolls a change back, to show first what its person holds."""
 
-    def __init__(self, departure: Departure, listings: list[HoldingLines]) -> None:
+    def __init__(self, departure: Departure, listings: list[HoldingRows]) -> None:
         super().__init__()
         self.departure = departure
         self.listings = listings
@@ -126,18 +118,18 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
             _apply(tx, departure, holding, thing, _choice(departure, holding, thing))
 
 
-def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingLines]:
-    """Return the lines for the work that somebody loses, for one form about several leavers.
+def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingRows]:
+    """Return the rows for the work that somebody loses, for one form about several leavers.
 
-    Every line has the option to decide later, which is preselected unless `propose` is set. Things
+    Every row has the option to decide later, which is preselected unless `propose` is set. Things
     on devices are left out, because they end with the account.
     """
     return [
-        HoldingLines(
+        HoldingRows(
             holding,
             [
-                _for_shared_form(departure, line, propose)
-                for line in _lines(departure, holding, things)
+                _for_shared_form(departure, row, propose)
+                for row in _rows(departure, holding, things)
             ],
         )
         for holding in holdings()
@@ -146,33 +138,30 @@ def list_work(connection: Connection, departure: Departure, *, propose: bool) ->
     ]
 
 
-def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> ChoiceLine:
-    """Return a line with a field that names its person, and with the option to decide later."""
-    request, field = departure.request, f"{line.field}@{departure.person}"
-    options = {KEEP: text(request.user.language, "holdings.later")} | line.options
+def _for_shared_form(departure: Departure, row: ChoiceRow, propose: bool) -> ChoiceRow:
+    request, field = departure.request, f"{row.field}@{departure.person}"
+    options = {KEEP: text(request.user.language, "holdings.later")} | row.options
     chosen = request.form.get(field, "")
     if chosen not in options:
-        chosen = line.chosen if propose and line.chosen in options else KEEP
-    return ChoiceLine(field, line.things, options, chosen)
+        chosen = row.chosen if propose and row.chosen in options else KEEP
+    return ChoiceRow(field, row.things, options, chosen)
 
 
-def is_answered(request: PageRequest, listings: Sequence[HoldingLines]) -> bool:
-    """Return whether the form has a choice that is still offered for every line."""
-    lines = (line for listing in listings for line in listing.lines)
-    return all(request.form.get(line.field) in line.options for line in lines)
+def is_answered(request: PageRequest, listings: Sequence[HoldingRows]) -> bool:
+    rows = (row for listing in listings for row in listing.rows)
+    return all(request.form.get(row.field) in row.options for row in rows)
 
 
-def choices_of(listings: Sequence[HoldingLines]) -> dict[str, str]:
-    """Return the chosen options as the fields of one person's form."""
+def choices_of(listings: Sequence[HoldingRows]) -> dict[str, str]:
     return {
-        _fields(holding, thing)[0]: line.chosen
-        for holding, lines in listings
-        for line in lines
-        for thing in line.things
+        _fields(holding, thing)[0]: row.chosen
+        for holding, rows in listings
+        for row in rows
+        for thing in row.things
     }
 
 
-def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingLines]) -> None:
+def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingRows]) -> None:
     """Carry out the choices in `listings` for the things that the person still holds.
 
     Another leaver's choice in the same form may already have settled some.
@@ -204,7 +193,6 @@ def end_access(tx: Change, departure: Departure) -> None:
 
 
 def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everything: bool) -> None:
-    """End the person's things of these kinds."""
     for holding in kinds:
         if holding.end:
             for thing in _find(tx.connection, departure, holding, everything):
@@ -213,19 +201,17 @@ def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everythi
 
 def list_holdings(
     connection: Connection, departure: Departure, *, everything: bool = False
-) -> list[HoldingLines]:
-    """Return what the person cannot keep, or everything that they hold."""
+) -> list[HoldingRows]:
     return [
-        HoldingLines(holding, list(_lines(departure, holding, things)))
+        HoldingRows(holding, list(_rows(departure, holding, things)))
         for holding in holdings()
         if (things := _find(connection, departure, holding, everything))
     ]
 
 
 def render_listings(
-    departure: Departure, listings: list[HoldingLines], error: UserError | None = None
+    departure: Departure, listings: list[HoldingRows], error: UserError | None = None
 ) -> Response:
-    """Show the review page, which sends the original form again with the choices added."""
     request = departure.request
     dropped = ("token", "ask", "workspace", REVIEW, REVIEWED)
     return render(
@@ -245,7 +231,6 @@ def render_listings(
 
 
 def _can_act(holding: Holding) -> bool:
-    """Return whether things of this kind can be handed over or ended."""
     return bool(holding.hand_over or holding.end)
 
 
@@ -265,31 +250,28 @@ def _keeps_for_now(departure: Departure) -> bool:
 def _find(
     connection: Connection, departure: Departure, holding: Holding, everything: bool
 ) -> list[Held]:
-    """Return the things of one kind that the person loses, or with `everything` all they hold."""
     if departure.work_only and holding.is_access and not everything:
         return []
     return [thing for thing in holding.find(connection, departure) if thing.lost or everything]
 
 
-def _lines(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[ChoiceLine]:
-    """Yield a line for each thing. In a long list, things with the same choices share a line."""
+def _rows(departure: Departure, holding: Holding, things: Sequence[Held]) -> Iterator[ChoiceRow]:
+    """Yield a row for each thing. In a long list, things with the same choices share a row."""
     by_field: dict[str, list[Held]] = {}
     for thing in things:
         own, shared = _fields(holding, thing)
         by_field.setdefault(own if len(things) <= LISTED_SINGLY else shared, []).append(thing)
     for field, alike in by_field.items():
         options = _options(departure, holding, alike[0])
-        yield ChoiceLine(field, alike, options, _choice(departure, holding, alike[0]))
+        yield ChoiceRow(field, alike, options, _choice(departure, holding, alike[0]))
 
 
 def _fields(holding: Holding, thing: Held) -> tuple[str, str]:
-    """Return the name of a thing's own field, and of the one that it shares in a long list."""
     alike = fingerprint_of((thing.lost, list(thing.receivers), thing.heir, thing.otherwise))
     return f"{CHOICE}{holding.label}:{thing.id}", f"{CHOICE}{holding.label}:all:{alike}"
 
 
 def _options(departure: Departure, holding: Holding, thing: Held) -> dict[str, str]:
-    """Return the labels of the choices for a thing: keep it, end it, or hand it to somebody."""
     t = partial(text, departure.request.user.language)
     options = {}
     if not thing.lost or _keeps_for_now(departure):

@@ -1,9 +1,4 @@
-"""The draft of an import: an uploaded file whose rows the user is still reviewing.
-
-The review lists the rows as they were read, and the questions to the user about unclear cells. The
-decisions are the user's answers and corrections. A row's `why` is the reason for which it is left
-out, or empty.
-"""
+"""The draft of an import: an uploaded file whose rows the user is still reviewing."""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
@@ -57,12 +52,10 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def faulty(self) -> list[SeenRow]:
-        """The rows that are neither valid nor left out."""
         return [row for row in self.review.rows if not row.why and row.id not in self.records]
 
     @property
     def doubles(self) -> int:
-        """The number of rows that are left out as duplicates."""
         return sum(row.why.endswith(DUPLICATE) for row in self.review.rows)
 
     @property
@@ -76,7 +69,6 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def unfinished(self) -> bool:
-        """Whether any error remains to be corrected."""
         return any(problem.severity is Severity.ERROR for problem in self.problems)
 
     @property
@@ -88,7 +80,6 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
         return bool(settled) and not has_work and asked <= {"", *settled}
 
     def faults(self, fields: Sequence[str], language: str) -> list[list[str]]:
-        """Return the cells of each invalid row, followed by its error messages."""
         messages = defaultdict(list)
         for problem in self.problems:
             messages[problem.at].append(f"{problem.column}: {format_problem(problem, language)}")

@@ -1,7 +1,4 @@
-"""Reads the remark beside an imported row, which may contradict a status of "done".
-
-A block is one table found in the file.
-"""
+"""Reads the remark beside an imported row, which may contradict a status of "done"."""
 
 import re
 
@@ -31,7 +28,6 @@ def read_remarks(block: Block) -> None:
 
 
 def says_unfinished(remark: str) -> bool:
-    """Return whether a remark says that some of the work is still to be done."""
     remark = _NO_LONGER.sub("", remark)
     reading = read_state(remark)
     return bool(

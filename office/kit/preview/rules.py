@@ -1,9 +1,4 @@
-"""Turns an import's preview form into decisions, and selects the layouts to save.
-
-A review lists the tables, columns and rows as they were read, with questions about what was
-unclear. The decisions are the user's answers and corrected cells. A layout says which column holds
-which field, and is saved under a signature made from the table's headings.
-"""
+"""Turns an import's preview form into decisions, and selects the layouts to save."""
 
 from collections.abc import Iterator, Mapping
 
@@ -30,12 +25,12 @@ class Labels(Struct, frozen=True):
 
 
 def parse_action(form: Mapping[str, str]) -> tuple[str, str]:
-    """Split the pressed button's value, `ACTION:SUBJECT`. Both are empty for the main button.
+    """Split the pressed button's value, `ACTION:TARGET`. Both are empty for the main button.
 
-    The subject is what the action applies to, such as a row's id.
+    The target is what the action applies to, such as a row's id.
     """
-    action, _, subject = form.get("do", "").partition(":")
-    return action, subject
+    action, _, target = form.get("do", "").partition(":")
+    return action, target
 
 
 def apply_form(
@@ -46,9 +41,9 @@ def apply_form(
     The form has choices in `is:ID` and `answer:ID`, and corrections in `cell:FIELD:ROW`. Its button
     may keep or skip a row, `use` a suggestion, `undo` a decision or `forget` the saved layouts.
     """
-    action, subject = parse_action(form)
+    action, target = parse_action(form)
     submitted = dict((*_changed(form, "is:"), *_changed(form, "answer:")))
-    submitted |= {subject: action} if action in (KEEP, SKIP) else {}
+    submitted |= {target: action} if action in (KEEP, SKIP) else {}
     allowed = allowed_answers(review, labels)
     submitted = {id: value for id, value in submitted.items() if value in allowed.get(id, ())}
     # The fields of one kind of table mean nothing in another.
@@ -58,12 +53,12 @@ def apply_form(
     answers = {
         id: value for id, value in (before.answers | submitted).items() if id not in obsolete
     }
-    cell, _, suggestion = subject.partition("=")
+    cell, _, suggestion = target.partition("=")
     fields = {**form, f"cell:{cell}": suggestion} if action == "use" else form
     cells = _corrected(before, fields, review, labels)
     if action == "undo":
-        answers.pop(subject, None)
-        cells.pop(subject, None)
+        answers.pop(target, None)
+        cells.pop(target, None)
     after = replace(before, answers=answers, cells=cells)
     return without_saved_layouts(after, review) if action == "forget" else after
 
@@ -97,12 +92,10 @@ def prune_decisions(decisions: Decisions, review: Review) -> Decisions:
 
 
 def reused_signatures(review: Review) -> set[str]:
-    """Return the signatures of the tables that were read with a saved layout."""
     return {table.signature for table in review.tables if table.remembered}
 
 
 def without_saved_layouts(decisions: Decisions, review: Review) -> Decisions:
-    """Drop the saved layouts that these tables were read with."""
     used = reused_signatures(review)
     layouts = {key: layout for key, layout in decisions.layouts.items() if key not in used}
     return replace(decisions, layouts=layouts)
@@ -126,7 +119,6 @@ def layouts_to_save(review: Review, decisions: Decisions) -> dict[str, Layout]:
 
 
 def _ids(table: SeenTable) -> set[str]:
-    """Return the ids of a table and of its columns."""
     return {table.id, *(column.id for column in table.columns)}
 
 
@@ -140,7 +132,6 @@ def _changed(form: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
 def _corrected(
     before: Decisions, form: Mapping[str, str], review: Review, labels: Labels
 ) -> dict[str, dict[str, str]]:
-    """Return the earlier corrections of cells, updated with those that the form has changed."""
     cells = dict(before.cells)
     fields = {row.id: labels.fields.get(row.table, {}) for row in review.rows}
     for name, value in _changed(form, "cell:"):

@@ -1,8 +1,4 @@
-"""Parse a question into weighted terms, of which a text needs only some.
-
-A question is what the user typed into a search box, as keywords or as a sentence. A folded word is
-one without case and diacritics.
-"""
+"""Parse a question into weighted terms, of which a text needs only some."""
 
 import re
 from collections.abc import Mapping
@@ -27,7 +23,7 @@ from office.kit.search.spelling import ABBREVIATIONS, i_to_y, y_to_i
 
 KEYWORDS = 4  # up to so many syllables are keywords, not a sentence
 RELATED_SYLLABLE = 0.2  # of the weight of a related phrase's pairs
-# The manual's further phrases can't be used here: `xin lỗi` and `giúp đỡ` are subjects in law.
+# The manual's further phrases can't be used here: `xin lỗi` and `giúp đỡ` are topics in law.
 _PHRASES = question_pattern(
     (
         *("đúng hay sai", "bao nhiêu", "bao giờ", "bao lâu", "khi nào", "sau đây", "dưới đây"),
@@ -69,7 +65,6 @@ class Question(Struct, frozen=True, dict=True):
         return self.related | dict.fromkeys(self.terms, 1.0)
 
     def snippet(self, text: str) -> str:
-        """Return an excerpt of a text around its best match."""
         return snippet(self._marked_words(), text)
 
     def highlight(self, text: str) -> list[Piece]:
@@ -92,7 +87,7 @@ class Question(Struct, frozen=True, dict=True):
 
 
 def parse_question(text: str, related_phrases: Mapping[str, float] | None = None) -> Question:
-    """Parse a question. `related_phrases` gives other words for its subject, with their weights."""
+    """Parse a question. `related_phrases` gives other words for its topic, with their weights."""
     spelt = spell_numbers(text)
     lower, numbers = spelt.lower(), [str(number) for _, number in find_numbers(spelt)]
     parts = [part for part in map(parse, _ASKING.split(lower)) if part.words] or [parse(lower)]
@@ -121,7 +116,6 @@ def parse_question(text: str, related_phrases: Mapping[str, float] | None = None
 
 
 def _other_spellings(words: list[str]) -> list[str]:
-    """Return the terms for the same words with i and y exchanged, abbreviated or written out."""
     phrase = f" {' '.join(words)} "
     terms = [spell(pair) for pair in pairs_of(words) for spell in (y_to_i, i_to_y)]
     for short, full in ABBREVIATIONS.items():

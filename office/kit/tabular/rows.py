@@ -1,8 +1,6 @@
 """An imported row, whose accessors parse fields and record problems.
 
-A record is a row that holds data to import. A problem is an error, warning or note. A question is
-shown to the clerk in the preview; until it is answered, its first choice applies. `about` names a
-question's kind and its text.
+`about` names a question's kind and its text.
 """
 
 import re
@@ -23,8 +21,6 @@ MOST_SHARED_QUESTIONS = 60  # of one kind
 
 
 class Cell(Struct, frozen=True):
-    """A value with its address (`G14`) and its column's heading."""
-
     value: object
     address: str = ""
     heading: str = ""
@@ -72,7 +68,6 @@ class Row:
 
     @property
     def rules(self) -> Table:
-        """The schema of this row's table."""
         return self.findings.schema.tables[self.table]
 
     @property
@@ -82,7 +77,6 @@ class Row:
 
     @property
     def key(self) -> str:
-        """Return the text that identifies this record, such as a name or title."""
         return next(filter(None, map(self.written, self.key_fields)), "")
 
     @property
@@ -96,7 +90,6 @@ class Row:
         return self.answer == KEEP or self.answer in self.findings.schema.tables
 
     def put(self, field: str, value: object) -> None:
-        """Replace a field's value."""
         self.fields[field] = replace(self.fields.get(field, Cell(None)), value=value, formula=False)
 
     def fill(self, field: str, value: object) -> None:
@@ -112,24 +105,23 @@ class Row:
     def put_question(
         self, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
     ) -> str:
-        """Attach a question to a cell, and return its answer or default."""
         question = self._question(about, field, offered, values)
         return self.findings.put_question(replace(question, id=f"{self.id}.{about}"))
 
     def ask_once(
-        self, subject: str, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
+        self, shared: str, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
     ) -> str:
-        """Ask one question for all rows with the same `subject`, and return its answer or default.
+        """Ask one question for all rows with the same `shared`, and return its answer or default.
 
-        The subject is any key that these rows share. The question is shown at the first of them.
-        Beyond `MOST_SHARED_QUESTIONS` subjects, the default applies without asking.
+        That is any key that these rows share. The question is shown at the first of them.
+        Beyond `MOST_SHARED_QUESTIONS` keys, the default applies without asking.
         """
-        subjects = self.findings.subjects.setdefault(about, set())
-        if subject not in subjects and len(subjects) >= MOST_SHARED_QUESTIONS:
+        asked_once = self.findings.asked_once.setdefault(about, set())
+        if shared not in asked_once and len(asked_once) >= MOST_SHARED_QUESTIONS:
             return offered[0].value
-        subjects.add(subject)
+        asked_once.add(shared)
         question = self._question(about, field, offered, values)
-        return self.findings.put_question(replace(question, id=f"{subject}.{about}"))
+        return self.findings.put_question(replace(question, id=f"{shared}.{about}"))
 
     def doubt(self, reason: str, *answers: str, **values: str | int) -> str:
         """Ask whether this is a record at all, and return the answer. SKIP leaves the row out.
@@ -148,7 +140,6 @@ class Row:
     def _question(
         self, about: str, field: str, offered: tuple[Choice, ...], values: dict[str, str | int]
     ) -> Question:
-        """Build a question about one cell, with its position and a quotation of its text."""
         return Question(
             id=self.id,
             key=f"office.ask.{about}",
@@ -166,7 +157,6 @@ class Row:
         )
 
     def seen(self) -> SeenRow:
-        """Return the row as the preview shows it."""
         return SeenRow(
             id=self.id,
             sheet=self.sheet,
@@ -188,14 +178,12 @@ class Row:
                 self.report(key, field, value=cells.abbreviate_value(cell.value))
 
     def report_untidy(self) -> None:
-        """Report the fields in which invisible characters or accents were normalised."""
         untidy = [name for name, cell in self.fields.items() if cells.is_untidy(cell.value)]
         if untidy:
             columns = ", ".join(self.heading(name) for name in untidy)
             self.report("office.import.tidied", columns=columns)
 
     def heading(self, field: str) -> str:
-        """Return a column's heading as the file has it, or as a template would."""
         cell = self.fields.get(field)
         return (cell and cell.heading) or self.rules.heading_of(field)
 
@@ -221,13 +209,11 @@ class Row:
             self.findings.problems.append(problem)
 
     def is_unclear(self, field: str) -> bool:
-        """Return whether a cell waits for the clerk to say what it means."""
         return any(
             problem.field == field and problem.key in UNCLEAR_CELLS for problem in self.problems
         )
 
     def has(self, field: str) -> bool:
-        """Return whether a field holds anything."""
         return self.value(field) not in (None, "")
 
     def value(self, field: str) -> object:
@@ -237,7 +223,6 @@ class Row:
         return cells.tidy(value) if isinstance(value, str) else value
 
     def _read[T](self, field: str, parse: Callable[[object], tuple[T, str | None]]) -> T:
-        """Parse a field, and report the parser's problem if it has one."""
         value = self.value(field)
         parsed, problem = parse(value)
         if problem:
@@ -245,7 +230,6 @@ class Row:
         return parsed
 
     def text(self, field: str) -> str:
-        """Parse a field as text, and report any problem."""
         return self._read(field, cells.as_text)
 
     def written(self, field: str) -> str:
@@ -253,7 +237,6 @@ class Row:
         return cells.format_value(self.value(field))
 
     def lines(self, field: str) -> list[str]:
-        """Return the lines of a field that are not empty."""
         value = self.fields.get(field, Cell(None)).value
         lines = value.splitlines() if isinstance(value, str) else [self.written(field)]
         return list(filter(None, map(cells.tidy, lines)))
@@ -266,7 +249,6 @@ class Row:
         return text
 
     def whole(self, field: str) -> int | None:
-        """Parse a field as a whole number."""
         return self._read(field, cells.as_integer)
 
     def ordinal(self, field: str) -> int | None:
@@ -277,7 +259,6 @@ class Row:
         return self._read(field, cells.as_date)
 
     def clock(self, field: str) -> time | None:
-        """Parse a field as a time of day."""
         return self._read(field, cells.as_time)
 
     def minutes(self, field: str) -> int | None:

@@ -77,7 +77,6 @@ def search_words(pattern: str, text: str) -> re.Match[str] | None:
 
 @cache
 def _compiled(pattern: str, bare: bool) -> re.Pattern[str]:
-    """Compile a pattern for whole words, without its accents if `bare`."""
     return re.compile(rf"\b(?:{fold(pattern) if bare else pattern})\b")
 
 
@@ -92,7 +91,6 @@ def unbracketed(text: str) -> str:
 
 
 def split_marker(text: str) -> tuple[str, str]:
-    """Return a line's number or dash, and the rest."""
     match = MARKER.match(text)
     return (match[1], text[match.end() :]) if match else ("", text)
 

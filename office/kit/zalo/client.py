@@ -99,7 +99,6 @@ def send(
 
 
 def get_template(settings: Settings, token: str) -> dict[str, Any]:
-    """Fetch Zalo's description of the configured message template."""
     query = {"template_id": settings.zalo_template_id.strip()}
     template = _call(settings, token, "GET", "template/info/v2", params=query)
     return template if isinstance(template, dict) else {}

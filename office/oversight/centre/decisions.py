@@ -1,9 +1,4 @@
-"""Finds the cases that wait for a decision today, worded so that the wall may show them.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. Its step is the
-action that it waits for next. The wall is the command centre's large screen, which shows figures on
-all work.
-"""
+"""Finds the cases that wait for a decision today, worded so that the wall may show them."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -14,7 +9,7 @@ from sqlalchemy import Connection, func
 
 from hub.catalogue import text
 from office.kit.formats import format_number
-from office.oversight.centre.case_rows import CaseLine, summarize_publicly
+from office.oversight.centre.case_rows import CaseRow, summarize_publicly
 from office.oversight.centre.figures import Figures
 from office.oversight.centre.links import list_link
 from office.oversight.centre.rows import oldest
@@ -49,11 +44,10 @@ class Decision(NamedTuple):
     step: str
     cases: int
     late: int  # days, of the oldest
-    first: list[CaseLine]  # the only case, if the wall may name it
+    first: list[CaseRow]  # the only case, if the wall may name it
 
     @property
     def path(self) -> str:
-        """Return the list of exactly these cases."""
         return list_link(self.work, None, Category.OPEN, step=self.step)
 
     def question(self, language: str) -> str:
@@ -61,7 +55,6 @@ class Decision(NamedTuple):
         return text(language, f"centre.decide_{self.work}_{self.step}", count=count)
 
     def named(self, language: str) -> str:
-        """Return the question with the title of a single case, or else with the count."""
         if not self.first:
             return self.question(language)
         title = shorten(

@@ -1,10 +1,6 @@
-"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers.
+"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers."""
 
-A scope is the part of the work that the command centre counts: that of one commune, of one body (a
-responsible authority), or of the whole province.
-"""
-
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -23,15 +19,15 @@ Options = dict[str, list[tuple[str, str]]]  # values with their labels, under ea
 class PageScope:
     """The requested commune or body with its figures. It loads the communes once for a page."""
 
-    def __init__(self, connection: Connection, request: PageRequest) -> None:
+    def __init__(self, request: PageRequest) -> None:
         self.language, self.today, self.now = request.user.language, request.today, request.now
         self.scope, self.places = (
             parse_scope(request.query.get("scope", "")),
-            gazetteer(connection).by_id,
+            gazetteer(request.db).by_id,
         )
         if self.scope.commune and self.scope.commune not in self.places:
             raise UserError("centre.no_scope")
-        self.figures = Figures(connection, self.today, self.scope)
+        self.figures = Figures(request.db, self.today, self.scope)
 
     @property
     def as_of(self) -> str:
@@ -39,7 +35,6 @@ class PageScope:
 
     @property
     def where(self) -> str:
-        """The scope in words."""
         if self.scope.commune:
             return self.places[self.scope.commune].title
         return self.scope.body or text(self.language, "centre.province")
@@ -52,7 +47,6 @@ class PageScope:
         return sorted(self.places, key=lambda value: text_key(self.places[value].name))
 
     def periods(self, chosen: Period | None) -> Options:
-        """Return the recent months, quarters and years to choose from, and the chosen period."""
         result: Options = {}
         for months, count in OFFERED.items():
             latest = Period.around(self.today, months)

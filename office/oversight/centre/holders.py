@@ -1,8 +1,4 @@
-"""Finds which body held a case at the end of a past period, from the change log.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body holds a case
-while it is the authority responsible for it. A hand-over is a change of that body.
-"""
+"""Finds which body held a case at the end of a past period, from the change log."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -121,7 +117,6 @@ def _read(connection: Connection, work: Work, which: ColumnElement[bool]) -> lis
 
 
 def _select_handovers(work: Work, *columns: ColumnElement[Any]) -> Select[*tuple[Any, ...]]:
-    """Select columns from the logged changes in which a case got another body."""
     query = select(*columns).select_from(changed_rows.join(changes))
     query = query.where(changed_rows.c.table_name == TABLES[work].name, _FORMER != _NEXT)
     if work is not Work.FEEDBACK:  # the other registers may learn the first body days later

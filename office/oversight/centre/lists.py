@@ -1,9 +1,4 @@
-"""Lists the cases that one of the command centre's figures counts, under that figure.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. The filter `step` is the action that a case waits for, and
-`word` is its reporter's verdict: a rating, or reopening it.
-"""
+"""Lists the cases that one of the command centre's figures counts, under that figure."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -37,7 +32,7 @@ def page(request: PageRequest) -> Response:
     """Show one page of the list that the URL selects, or a longer one for `?print`."""
     printing = "print" in request.query
     most = PRINTED if printing else A_PAGE
-    chosen = Selection(PageScope(request.db, request), request.query)
+    chosen = Selection(PageScope(request), request.query)
     count = chosen.count()
     paginator = Paginator(request, count, most)
     rows = chosen.rows(paginator.offset, most)
@@ -64,7 +59,6 @@ def page(request: PageRequest) -> Response:
 
 
 def title_of(chosen: Selection, count: int) -> str:
-    """Return a list's heading, which repeats the figure that it stands behind."""
     t = partial(text, chosen.choice.language)
     some = {
         "count": format_number(chosen.choice.language, count),
@@ -74,7 +68,6 @@ def title_of(chosen: Selection, count: int) -> str:
 
 
 def about(chosen: Selection) -> Iterator[str]:
-    """Yield the parts of a list's subtitle: out of how many, the period, and the filters."""
     choice, t = chosen.choice, partial(text, chosen.choice.language)
     when = chosen.period.named(choice.language) if chosen.period else t("centre.ever")
     if (
@@ -96,7 +89,6 @@ def about(chosen: Selection) -> Iterator[str]:
 
 
 def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
-    """Return the values and labels that the filters for body, commune and step offer."""
     choice, rows = chosen.choice, list[Any]()
     for work in chosen.works:
         body, commune = chosen.body(work), shape_of(work, choice.today).commune
@@ -122,7 +114,6 @@ def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
 
 
 def _label(chosen: Selection, name: str, raw_value: str) -> str:
-    """Return the value of a filter in words."""
     t = partial(text, chosen.choice.language)
     if raw_value == NONE:
         return t(f"centre.without_{name}")

@@ -1,8 +1,4 @@
-"""Counts the reporters' ratings of each body. A body with few ratings gets no rank.
-
-A reporter is a citizen who sent feedback, and who may rate its handling with one to five stars or
-reopen it. A body is the authority that handled it.
-"""
+"""Counts the reporters' ratings of each body. A body with few ratings gets no rank."""
 
 from sqlalchemy import ColumnElement, func, literal_column
 from starlette.responses import Response
@@ -26,7 +22,6 @@ WORDS: dict[str, ColumnElement[bool]] = {
 
 
 def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
-    """Return the ratings of the feedback that was due in a period, by body."""
     counts = (func.count().filter(holds) for word, holds in WORDS.items() if word != "rated")
     holder = figures.body(Work.FEEDBACK, period).label("holder")
     counted = figures.cases(Work.FEEDBACK, period, Category.DUE, holder, func.count(), *counts)

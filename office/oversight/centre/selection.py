@@ -1,8 +1,7 @@
 """Selects the cases that a list's URL names, in the order that it asks for.
 
-A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
-authority that is responsible for a case. `held` is the period at whose end each case's body is
-taken. The filter `step` is the action that a case waits for, and `word` is its reporter's verdict.
+`held` is the period at whose end each case's body is taken. The filter `step` is the action that a
+case waits for, and `word` is its reporter's verdict.
 """
 
 from collections.abc import Mapping, Sequence
@@ -13,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, func, literal, select, union_all
 
 from hub.errors import UserError
 from office.kit.formats import parse_id, to_iso_date
-from office.oversight.centre.case_rows import CaseLine
+from office.oversight.centre.case_rows import CaseRow
 from office.oversight.centre.filters import PageScope
 from office.oversight.centre.links import ALL_WORK, EVER, NONE, link
 from office.oversight.centre.periods import YEAR, Period, parse_period
@@ -61,18 +60,15 @@ class Selection:
         return self.sort or _USUAL_SORTS.get(self.category, "due")
 
     def link(self, path: str, **changed: object) -> str:
-        """Return the URL of this selection at a path, with some parameters changed."""
         basic = {"work": self.work, "period": self.period or EVER, "klass": self.category}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
         held = {"held": "" if self.period else self.held}
         return link(path, **basic | narrowed | held | changed)
 
     def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
-        """Select columns from one kind's cases, without the list's filters."""
         return self.figures.cases(work, self.period, self.category, *what, held=self.held)
 
     def filtered(self, work: Work, *what: Any) -> Select[Any]:
-        """Select columns from one kind's cases that pass the list's filters."""
         return self.unfiltered(work, *what).where(*self._conditions[work].values())
 
     def whole(self) -> int:
@@ -97,7 +93,7 @@ class Selection:
             (self._number(self.filtered(work, func.max(late[work]))) for work in late), default=0
         )
 
-    def rows(self, first: int, most: int) -> Sequence[CaseLine]:
+    def rows(self, first: int, most: int) -> Sequence[CaseRow]:
         """Return one page of cases. The ids are found first, so only that page is worked out."""
         if not self.works:
             return []
@@ -118,7 +114,6 @@ class Selection:
         return [found[work, id] for work, id in page if (work, id) in found]
 
     def body(self, work: Work) -> ColumnElement[str]:
-        """Return the body under which this list has a case."""
         return self.figures.body(work, self.held, self.category)
 
     def _days(self, work: Work) -> ColumnElement[int]:
@@ -130,7 +125,6 @@ class Selection:
         return self.figures.connection.scalar(query) or 0
 
     def _sortable(self, work: Work) -> Select[Any]:
-        """Select one kind's cases with the columns by which any list can be sorted."""
         shape = shape_of(work, self.choice.today)
         columns: dict[str, ColumnElement[Any]] = {
             "work": literal(work.value),
@@ -143,7 +137,6 @@ class Selection:
         return self.filtered(work, *(column.label(name) for name, column in columns.items()))
 
     def _condition(self, work: Work, name: str, raw_value: str) -> ColumnElement[bool]:
-        """Return the SQL condition of a filter, or refuse its value."""
         shape = shape_of(work, self.choice.today)
         if name == "body" and "\0" not in raw_value:
             return self.body(work) == ("" if raw_value == NONE else raw_value)

@@ -1,8 +1,4 @@
-"""Finds the drafts whose text has changed since their committee appraised them.
-
-To appraise a draft is to examine it and report to the council. A rendition is the PDF and the page
-pictures made from one uploaded file.
-"""
+"""Finds the drafts whose text has changed since their committee appraised them."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -24,8 +20,6 @@ from office.sessions.documents.tables import documents, renditions, versions
 
 
 class TextVersion(Record, frozen=True):
-    """A version of a draft or of an appraisal report."""
-
     id: int
     document: int
     number: int
@@ -109,7 +103,6 @@ def text_read_for(site: Site, connection: Connection, report: int, version: int)
 
 
 def _load_texts(connection: Connection, reports: list[int]) -> list[TextVersion]:
-    """Return all drafts and appraisals of the sessions that hold these reports' renditions."""
     # A postponed draft has copies. What its committee read is in the session of the original.
     filed = select(documents.c.session).join(versions).where(versions.c.rendition.in_(reports))
     return fetch_all(

@@ -1,7 +1,6 @@
 """Loads tasks for the ledger, with their agencies' reports and what voters say of them.
 
-A subject is the key of what a task was given for, such as `petition:12`. `words` holds each place's
-feedback, whose `word` is done or not done.
+`words` holds each place's feedback, whose `word` is done or not done.
 """
 
 from collections import defaultdict
@@ -55,7 +54,6 @@ def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
 
 
 def last_reports(connection: Connection, ids: Collection[int]) -> dict[int, TaskReport]:
-    """Return by task the last report that its lead body has sent."""
     sent = select(reports).join(tasks).where(reports.c.state != ReportState.DRAFT)
     query = sent.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
     ordered = fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))

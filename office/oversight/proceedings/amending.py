@@ -1,9 +1,6 @@
 """Writes the conclusions and promises that an issued paper asks for into the meeting's journal.
 
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
-request asks that one field of a note change, or that a new note be added. A duty is a conclusion or
-promise as one submitted edition of a paper states it. The duties say how each note is to read,
-since they are what was signed. A duty's subject is the key that links it to its tasks.
+The duties say how each note is to read, since they are what was signed.
 """
 
 from collections.abc import Iterator, Mapping
@@ -28,7 +25,7 @@ from office.oversight.ledger.tables import FROM_HEARING, promises
 from office.oversight.proceedings.corrections import note_of
 from office.oversight.proceedings.drafts import subject_of
 from office.oversight.proceedings.tables import Duty, duties, editions
-from office.oversight.proceedings.wording import Line, promiser
+from office.oversight.proceedings.wording import Fragment, promiser
 from office.papers.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.papers.paperwork.journal_updates import JournalRecord, Step
 from office.papers.paperwork.store import Edition
@@ -43,7 +40,6 @@ class Terms(NamedTuple):
 
 
 def by_note(requests: Mapping[str, ChangeRequest]) -> dict[str, dict[str, ChangeRequest]]:
-    """Group requests by the id of their note, and then by the name of its field."""
     grouped: dict[str, dict[str, ChangeRequest]] = {}
     for key, request in requests.items():
         id, name = FieldKey.parse(key)
@@ -71,7 +67,6 @@ def _signed_notes(connection: Connection, paper: int) -> dict[str, Note]:
 
 
 def _terms(meeting: Meeting, note: Note | None) -> Terms:
-    """Return a note's words, assignee and deadline as a paper prints them."""
     if note is None:
         return Terms()
     assignee = promiser(meeting, note) if note.kind is NoteKind.PROMISE else note.assignee
@@ -155,7 +150,7 @@ def _replace_provisional_ids(tx: Change, edition: Edition, meeting: Meeting) -> 
         old_subject = subject_of(edition.session, note)
         _rename_duty(tx, old_subject, subject_of(edition.session, replace(note, id=new)))
     stored = tx.connection.execute(select(editions.c.lines).filter_by(paper=edition.id))
-    lines = msgspec.convert(stored.scalar_one(), list[Line])
+    lines = msgspec.convert(stored.scalar_one(), list[Fragment])
     for old, new in ids.items():
         lines = [
             replace(line, key=line.key.replace(old, new), note=line.note.replace(old, new))

@@ -1,10 +1,4 @@
-"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing.
-
-The record, or account, is the meeting's verified journal. A note is a remark, conclusion or promise
-that is written into the meeting's journal (its log). A line is one keyed part of the paper. An
-edition is one version of a paper that was submitted for signature. A paper's subject is its key in
-the register. A request asks that a note change to agree with the paper, once that is issued.
-"""
+"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -37,11 +31,11 @@ from office.oversight.proceedings.papers import (
     editions_of,
     latest,
 )
-from office.oversight.proceedings.review import body_of, note_fields, record_lines, requested_notes
-from office.oversight.proceedings.tables import LineEdit, duties, editions, edits
+from office.oversight.proceedings.review import body_of, note_fields, record_blocks, requested_notes
+from office.oversight.proceedings.tables import FragmentEdit, duties, editions, edits
 from office.oversight.proceedings.wording import (
     TOPICS,
-    Line,
+    Fragment,
     Writer,
     promiser,
     say,
@@ -73,15 +67,13 @@ BINDING = {Kind.CONCLUSIONS: NoteKind.CONCLUSION, Kind.HEARING: NoteKind.PROMISE
 
 @dataclass
 class MeetingPaperDraft:
-    """A meeting's paper as it reads now: the record's wording with the clerk's edits."""
-
     paper: MeetingPaperKey
     account: Account
     host: Host
     issuer: Issuer
     held_on: date
-    originals: dict[str, Line]  # as the record words them, by key
-    edits: dict[str, LineEdit]
+    originals: dict[str, Fragment]  # as the record words them, by key
+    edits: dict[str, FragmentEdit]
     directory: Directory
     series: str
     symbol: str
@@ -109,7 +101,7 @@ class MeetingPaperDraft:
         """Whether its words differ from those of the standing edition."""
         if self.standing is None:
             return False
-        return _content(self.lines) != _content(corrections.lines_of(self.standing))
+        return _content(self.lines) != _content(corrections.fragments_of(self.standing))
 
     @property
     def record_changed(self) -> bool:
@@ -123,16 +115,16 @@ class MeetingPaperDraft:
         return self.differs
 
     @cached_property
-    def lines(self) -> list[Line]:
+    def lines(self) -> list[Fragment]:
         """Its title and then its body, with the clerk's edits."""
         return [
-            replace(line, text=self.edits[key].text) if key in self.edits else line
-            for key, line in self.originals.items()
+            replace(fragment, text=self.edits[key].text) if key in self.edits else fragment
+            for key, fragment in self.originals.items()
         ]
 
     @property
     def outdated(self) -> list[str]:
-        """The keys of changed lines whose source in the record has changed since."""
+        """The keys of changed fragments whose source in the record has changed since."""
         return [
             key
             for key, edit in self.edits.items()
@@ -140,9 +132,9 @@ class MeetingPaperDraft:
         ]
 
     @property
-    def warnings(self) -> list[Line]:
-        """The printed lines that whoever submits the paper must confirm."""
-        return [line for line in self.lines if line.warning and line.text]
+    def warnings(self) -> list[Fragment]:
+        """The printed fragments that whoever submits the paper must confirm."""
+        return [fragment for fragment in self.lines if fragment.warning and fragment.text]
 
     @property
     def shown(self) -> object:
@@ -151,12 +143,11 @@ class MeetingPaperDraft:
 
     @cached_property
     def proposed(self) -> list[Block]:
-        """Its body as the record words it."""
         return body_of(self._record)
 
     @cached_property
     def body(self) -> list[Block]:
-        """Its body as it is printed: from the uploaded Word file, or else from its lines."""
+        """Its body as it is printed: from the uploaded Word file, or else from its fragments."""
         if self.locked:
             return self.upload.blocks if self.upload else body_of(self._written)
         body = current_body(self.upload, self.proposed) if self.upload else body_of(self._written)
@@ -164,17 +155,18 @@ class MeetingPaperDraft:
         return list(rewritten_blocks(body, screen))
 
     @property
-    def _written(self) -> list[Line]:
-        """Its lines as they were submitted if it is locked, or else as they are now."""
+    def _written(self) -> list[Fragment]:
+        """Its fragments as they were submitted if it is locked, or else as they are now."""
         if self.standing and self.locked and not self.standing.withheld:
-            return corrections.lines_of(self.standing)
+            return corrections.fragments_of(self.standing)
         return self.lines
 
     @property
-    def _record(self) -> list[Line]:
-        """Its lines without the edits that were made on the page."""
+    def _record(self) -> list[Fragment]:
+        """Its fragments without the edits that were made on the page."""
         return [
-            self.originals[line.key] if line.key in self.edits else line for line in self._written
+            self.originals[fragment.key] if fragment.key in self.edits else fragment
+            for fragment in self._written
         ]
 
     @cached_property
@@ -182,7 +174,7 @@ class MeetingPaperDraft:
         """How it differs from the record, and what was answered on that."""
         fields = note_fields(self.duties, self._record)
         comparison = Comparison(
-            record=record_lines(self._record, self.account.notes),
+            record=record_blocks(self._record, self.account.notes),
             body=self.body,
             titles=(self._record[0].text, self._written[0].text),
             recipients=(self.proposed_recipients, self.recipients),
@@ -224,7 +216,7 @@ class MeetingPaperDraft:
         # A notice of conclusions may consist of the result of a vote alone.
         voted = not self.paper.item and any(key.startswith("decision:") for key in self.originals)
         needs_conclusion = concludes and not (voted or self.correcting)
-        if needs_conclusion and not any(line.note for line in self.lines):
+        if needs_conclusion and not any(fragment.note for fragment in self.lines):
             return "proceedings.conclusion_needed"
         return ""
 
@@ -242,7 +234,6 @@ class MeetingPaperDraft:
 
     @property
     def proposed_recipients(self) -> list[str]:
-        """The recipients that follow from the meeting and the paper's kind, each once."""
         assigned = (body.body for note in self.duties for body in self.bodies_of(note))
         names = [*self.host.invited, *assigned, *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
@@ -280,10 +271,12 @@ class MeetingPaperDraft:
         )
 
 
-def _content(lines: Sequence[Line]) -> list[str]:
-    """Return the texts of a paper's lines, without those that name a replaced edition."""
+def _content(fragments: Sequence[Fragment]) -> list[str]:
+    """Return the texts of a paper's fragments, without those that name a replaced edition."""
     return [
-        line.text for line in lines if line.text and not line.key.startswith(corrections.PREFIX)
+        fragment.text
+        for fragment in fragments
+        if fragment.text and not fragment.key.startswith(corrections.PREFIX)
     ]
 
 
@@ -324,33 +317,37 @@ def load_draft(
     standing = latest(history, *STANDING)
     correcting = bool(correct and standing and standing.state == State.ISSUED)
     submissions = cite_submissions(connection, paper) if paper.item else ""
-    lines = writer.lines(paper, about, submissions)
+    fragments = writer.lines(paper, about, submissions)
     subject = paper.subject
     if standing:
         subject = paper.subject_after(standing.id) if correcting else standing.subject
     stored = stored_text(connection, subject)
     upload, answers = decode_body(stored.upload), decode_answers(stored.answers)
-    fields = note_fields(_duties(paper, account), lines)
+    fields = note_fields(_duties(paper, account), fragments)
     if requests := answers.pending(fields):
         account = replace(account, notes=requested_notes(account.notes, requests, directory))
-        lines = writer_of(account).lines(paper, about, submissions)
+        fragments = writer_of(account).lines(paper, about, submissions)
     notes = _duties(paper, account)
     replaced = standing if correcting else latest(history, State.ANNULLED)
     if replaced:
-        added = corrections.replacement_lines(replaced)
+        added = corrections.replacement_fragments(replaced)
         if correcting and paper.kind in BINDING and not replaced.withheld:
-            added += corrections.changed_duties(connection, replaced, notes, lines)
-        lines[-1:-1] = added  # before the closing sentence
+            added += corrections.changed_duties(connection, replaced, notes, fragments)
+        fragments[-1:-1] = added  # before the closing sentence
         if upload and upload.origin is None and (correcting or not standing):
             old = get_edition(connection, replaced.id)
             upload.blocks[-1:-1] = replacement_note(old, upload.blocks)
     words = "\n".join(note.text for note in notes)
     listed = filter(None, (*host.invited, *(note.assignee for note in notes), issuer.name))
     line_edits = fetch_all(
-        connection, LineEdit, select(edits).filter_by(session=paper.session, name=paper.name)
+        connection, FragmentEdit, select(edits).filter_by(session=paper.session, name=paper.name)
     )
     changed = {edit.key: edit for edit in line_edits}
-    originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
+    originals = {
+        fragment.key: fragment
+        for fragment in fragments
+        if fragment.text or fragment.hint or fragment.key in changed
+    }
     return MeetingPaperDraft(
         paper=paper,
         account=account,
@@ -375,7 +372,6 @@ def load_draft(
 
 
 def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
-    """Return the conclusions and promises that a paper of this kind puts into force."""
     kinds = (NoteKind.CONCLUSION, BINDING[paper.kind]) if paper.kind in BINDING else ()
     return [
         replace(note, assignee=promiser(account, note)) if note.kind is NoteKind.PROMISE else note
@@ -385,37 +381,40 @@ def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
 
 
 def save_line(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None) -> None:
-    """Store a clerk's words for a line, or with None restore the record's words."""
+    """Store a clerk's words for a fragment, or with None restore the record's words."""
     paper = draft.paper
-    line = or_404(draft.originals.get(key))
+    fragment = or_404(draft.originals.get(key))
     if draft.locked:
         raise UserError("proceedings.locked")
-    if line.figures or line.note:
+    if fragment.figures or fragment.note:
         raise UserError("proceedings.from_record")
-    words = line.text if words is None else "\n".join(words.strip().splitlines())
+    words = fragment.text if words is None else "\n".join(words.strip().splitlines())
     limit = MAX_TITLE if key == "title" else MAX_TEXT
-    if len(words) > max(limit, len(line.text)):
+    if len(words) > max(limit, len(fragment.text)):
         raise UserError("parts.too_long", count=len(words), limit=limit)
     if key == "title" and not words:
         raise UserError("title_needed")
     line_id = {"session": paper.session, "name": paper.name, "key": key}
     tx.connection.execute(edits.delete().filter_by(**line_id))
-    if words != line.text:
-        values = {"item": line.item or paper.item, "original": line.text, "author": tx.by.actor}
+    if words != fragment.text:
+        values = {
+            "item": fragment.item or paper.item,
+            "original": fragment.text,
+            "author": tx.by.actor,
+        }
         tx.connection.execute(edits.insert().values(**line_id, **values, text=words))
 
 
 def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
-    """Lock a draft, send it to its signers, and return the new edition's id."""
     paper = draft.paper
     if draft.locked:
         raise UserError("outgoing.already_submitted")
-    lines = draft.lines
+    fragments = draft.lines
     if draft.upload:
         store_text(tx.connection, draft.subject, upload=encode_body(draft.body, draft.proposed))
         # The file may mention any of these items, so it is withheld if one becomes secret.
         items = [paper.item] if paper.item else draft.account.items
-        lines = [*lines, *(Line(f"word:{item}", "", item=item) for item in items)]
+        fragments = [*fragments, *(Fragment(f"word:{item}", "", item=item) for item in items)]
     id = submit_typeset(
         tx,
         files,
@@ -431,7 +430,7 @@ def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
         item=paper.item,
         body=draft.host.bodies[0].name,
         held_on=draft.held_on,
-        lines=msgspec.to_builtins(lines),
+        lines=msgspec.to_builtins(fragments),
     )
     tx.connection.execute(edition)
     for note in draft.duties:
@@ -448,7 +447,6 @@ def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
 
 
 def subject_of(session: int, note: Note) -> str:
-    """Return the subject of the task that a conclusion or promise leads to."""
     if note.kind is NoteKind.PROMISE:
         return f"promise:{session}{FROM_HEARING}{note.id}"
     return f"meeting:{session}:{note.id}"

@@ -1,10 +1,4 @@
-"""An issued paper's conclusions become tasks, and its promises join the ledger.
-
-The ledger is the office's list of promises to follow up. A duty is a conclusion or promise as one
-submitted edition of a paper states it. Its subject, such as `meeting:SESSION:NOTE`, is the key that
-links it to its tasks. A passage is the text that a task was made from, and the lead is the body
-that must do the task.
-"""
+"""An issued paper's conclusions become tasks, and its promises join the ledger."""
 
 from collections.abc import Collection, Container, Iterator
 from datetime import date
@@ -64,8 +58,6 @@ IN_FORCE = (
 
 
 class DutyInForce(Duty, frozen=True):
-    """A conclusion or promise with the facts of the issued edition that states it."""
-
     session: int
     notation: str
     link: str
@@ -164,7 +156,6 @@ def _put_into_force(tx: Change, paper: MeetingEdition) -> None:
 
 
 def _enter_promise(tx: Change, duty: DutyInForce, lead: Body) -> None:
-    """Add a promise to the ledger."""
     promise = promises.insert().values(
         id=duty.subject.removeprefix("promise:"),
         session=duty.session,
@@ -222,10 +213,10 @@ def _update_task(tx: Change, task: Task, state: SourceState, *, is_only_task: bo
     assert state.passage
     passage, changes = state.passage, changes_of(task, state, task.source_seen)
     terms = propose(tx.connection, task, state)
-    terms["lead"] = passage.lead if SourceChange.LEAD in changes else task.body
-    terms["due"] = (SourceChange.DUE in changes and passage.due) or task.due
+    terms.lead = passage.lead if SourceChange.LEAD in changes else task.body
+    terms.due = passage.due if SourceChange.DUE in changes and passage.due else task.due
     if is_only_task and SourceChange.WORDS in changes:
-        terms |= {"title": " ".join(passage.text.split()), "quote": passage.text}
+        terms.title, terms.quote = " ".join(passage.text.split()), passage.text
     basis = task.due_basis.replace(task.source_title, passage.origin.source_title)
     store.amend(tx, task.id, due_basis=basis)
     update(tx, task, state, terms)
@@ -255,7 +246,6 @@ def withdraw(tx: Change, subjects: Collection[str]) -> None:
 
 
 def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Dependent]:
-    """Yield the open tasks of papers that are about to be annulled."""
     if papers := [subject for subject in subjects if subject.startswith("proceedings:")]:
         in_force = _list_duties(request.db, outgoing.c.subject.in_(papers))
         yield from open_tasks(request, [duty.subject for duty in in_force])

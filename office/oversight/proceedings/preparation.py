@@ -1,9 +1,4 @@
-"""The papers that go out before a meeting: a hearing's plan, and the notices of surveys.
-
-A hearing is a meeting at which officials must explain a matter. A survey is a working group's visit
-before a hearing or an appraisal (a committee's review of a draft). A paper's subject is the key of
-what it is about, such as `survey:12`.
-"""
+"""The papers that go out before a meeting: a hearing's plan, and the notices of surveys."""
 
 from collections.abc import Iterator
 from datetime import date, datetime
@@ -56,7 +51,6 @@ def is_prepared(host: Host | None) -> bool:
 
 
 def due_papers(connection: Connection, session: int, outline: Outline) -> Iterator[DuePaper]:
-    """Yield a meeting's plan and the notices of its surveys, each with its deadline."""
     deadlines = load_deadlines(connection)
     if outline.host and outline.host.purpose is MeetingPurpose.HEARING:
         held_on = date.fromisoformat(outline.session.starts[:10])

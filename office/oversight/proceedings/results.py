@@ -1,8 +1,4 @@
-"""What a body's votes decided on each item, and whether that supports the item's conclusions.
-
-An account is a session's verified record, reduced to what its readers may know. A question is
-whatever was put to a vote. A result stands until it is annulled or replaced.
-"""
+"""What a body's votes decided on each item, and whether that supports the item's conclusions."""
 
 from collections.abc import Iterator
 from typing import Literal, NamedTuple
@@ -60,7 +56,6 @@ def are_related(account: Account, first: str, second: str) -> bool:
 
 
 def _with_parents(account: Account, item: str) -> Iterator[str]:
-    """Yield an item, and then each item that it is a part of."""
     yield item
     if item in account.items and (parent := account.items[item].parent):
         yield from _with_parents(account, parent)

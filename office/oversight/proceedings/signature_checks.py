@@ -1,8 +1,6 @@
 """Shows signers a paper's warnings, and stops a paper whose votes or requested notes changed.
 
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
-paper may request changes to notes, which are made once it is issued. An edition is one version of a
-paper that was submitted for signature.
+A paper may request changes to notes, which are made once it is issued.
 """
 
 from collections.abc import Iterator
@@ -19,7 +17,7 @@ from office.kit.database.live import read_live
 from office.kit.database.records import Record, fetch_all
 from office.oversight.proceedings.amending import NOTES
 from office.oversight.proceedings.appraisals import target_of
-from office.oversight.proceedings.corrections import lines_of
+from office.oversight.proceedings.corrections import fragments_of
 from office.oversight.proceedings.drafts import load_draft
 from office.oversight.proceedings.papers import MeetingEdition, find_edition
 from office.oversight.proceedings.results import are_related
@@ -67,13 +65,12 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
-    """Yield a paper's warnings and its differences from the record, for its signer to check."""
     edition = _find_unissued(request.site.office, paper)
     if edition is None or edition.withheld or not request.user.roles_in(edition.session):
         return
     language = request.user.language
     label = text(language, f"proceedings.kind_{edition.paper_kind}")
-    for line in lines_of(edition):
+    for line in fragments_of(edition):
         if line.warning and line.text:
             words = f"{text(language, line.warning)} “{line.text.removeprefix('- ')}”"
             yield SigningNote(words, edition.link, label)

@@ -1,9 +1,4 @@
-"""The pages on which a meeting's papers are read, changed and submitted.
-
-A note is a remark, conclusion or promise that is written into the meeting's journal (its log). The
-record is that journal, from which a paper is worded line by line. An edition is one version of a
-paper that was submitted for signature. A manager is somebody who may run the meeting's paperwork.
-"""
+"""The pages on which a meeting's papers are read, changed and submitted."""
 
 import dataclasses
 from collections.abc import Iterator
@@ -39,7 +34,7 @@ from office.kit.formats import parse_id, to_iso_date
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.oversight.proceedings import agenda, appraisals, papers
-from office.oversight.proceedings.corrections import lines_of
+from office.oversight.proceedings.corrections import fragments_of
 from office.oversight.proceedings.drafts import (
     BINDING,
     MeetingPaperDraft,
@@ -86,7 +81,6 @@ class DraftSource(NamedTuple):
     correct: bool
 
     def draft(self, connection: Connection) -> MeetingPaperDraft:
-        """Draft the paper with the edits that are stored now."""
         about = self.target.title if self.target else ""
         return load_draft(connection, self.paper, self.account, about, correct=self.correct)
 
@@ -217,7 +211,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     history = papers.editions_of(request.db, paper)
     update = draft.standing and queued_update(request.db, draft.standing.id)
     locked = draft.locked
-    lines = lines_of(edition) if edition and locked else draft.lines
+    lines = fragments_of(edition) if edition and locked else draft.lines
     letterhead = draft.issuer.letterhead
     return render(
         request,
@@ -270,7 +264,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def _choices(draft: MeetingPaperDraft, language: str) -> dict[str, dict[str, str]]:
-    """Return the options of the page's lists, by field."""
     account = draft.account
     return {
         "kind": {kind: text(language, f"proceedings.note_{kind}") for kind in NoteKind},
@@ -284,7 +277,6 @@ def _choices(draft: MeetingPaperDraft, language: str) -> dict[str, dict[str, str
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the step that the path names, and show the paper again with any refusal."""
     context, paper, _ = _get_paper(request)
     step = or_404(STEPS.get(request.path["step"]))
     source = _get_source(request, context, paper)
@@ -379,7 +371,6 @@ def _signing_order(request: PageRequest, draft: MeetingPaperDraft) -> SigningOrd
 
 
 def _submit(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
-    """Check a draft, typeset it, and send it to its signers."""
     office = request.site.office
     settings = request.site.auth.settings
     draft = _read_draft(request, source)

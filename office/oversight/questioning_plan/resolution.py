@@ -1,8 +1,6 @@
 """Words the resolution on questioning from the promises, and files it under its agenda item.
 
-The promises are those that office holders made when delegates questioned them. The assessment is
-the clerk's own text for the first article. A dossier is the set of documents for an agenda item.
-The ledger is the office's list of promises to follow up.
+The assessment is the clerk's own text for the first article.
 """
 
 from collections.abc import Iterator
@@ -56,8 +54,6 @@ class FilingState(StrEnum):
 
 
 class DraftVersion(Record, frozen=True):
-    """A version of a draft resolution in a session's dossiers."""
-
     document: int
     state: str
     item: str
@@ -66,8 +62,6 @@ class DraftVersion(Record, frozen=True):
 
 @dataclass(frozen=True)
 class QuestioningResolution:
-    """The draft resolution on a session's questioning, as the record words it now."""
-
     topics: Topics
     item: Item | None
     assessment: str
@@ -113,7 +107,6 @@ class QuestioningResolution:
 
     @property
     def is_decided(self) -> bool:
-        """Whether the council has voted on it."""
         return self.item is not None and draft_decided(self.topics.meeting, self.item.id)
 
     @property
@@ -145,7 +138,6 @@ def _matter(session: int, meeting: Meeting) -> Matter:
 
 
 def load_resolution(connection: Connection, topics: Topics) -> QuestioningResolution:
-    """Return the draft, with its agenda item and its versions in the dossier."""
     query = (
         select(versions.c.document, versions.c.state, documents.c.item, filings.c.fingerprint)
         .select_from(versions.join(documents).join(renditions))
@@ -193,7 +185,6 @@ def _clause(promise: Promise) -> str:
 
 
 def build_paper(request: PageRequest, resolution: QuestioningResolution) -> Official:
-    """Return the draft as a document to typeset."""
     council = resolution.topics.meeting.session.council or request.site.council()
     return Official(
         kind=say("resolution_kind"),

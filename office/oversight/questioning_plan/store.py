@@ -1,11 +1,11 @@
 """Reads and writes a session's plan, and lists the proposed topics.
 
-The topics are those on which delegates will question office holders. The plan is one row that links
-a session to the opinion forms on which delegates propose and choose them.
+The plan is one row that links a session to the opinion forms on which delegates propose and choose
+them.
 """
 
 from datetime import date
-from typing import NamedTuple
+from typing import NamedTuple, TypedDict, Unpack
 
 from msgspec import Struct, convert
 from sqlalchemy import Connection, select
@@ -16,6 +16,13 @@ from office.decisions.opinions.tables import forms
 from office.kit.changes import Change
 from office.oversight.questioning_plan.tables import plans, proposals
 from office.papers.outgoing.series import issuing_units
+
+
+class PlanColumns(TypedDict, total=False):
+    proposal_form: int
+    choice_form: int
+    applied_form: int
+    dossiers: dict[str, str]
 
 
 class Plan(Struct, frozen=True):
@@ -29,8 +36,6 @@ class Plan(Struct, frozen=True):
 
 
 class Proposal(NamedTuple):
-    """A topic that somebody has proposed for questioning."""
-
     author: str
     text: str
     id: int | None = None  # if it came on paper
@@ -42,7 +47,7 @@ def get_plan(connection: Connection, session: int) -> Plan:
     return convert(row, Plan, from_attributes=True) if row else Plan(session)
 
 
-def save_plan(tx: Change, session: int, **values: object) -> None:
+def save_plan(tx: Change, session: int, **values: Unpack[PlanColumns]) -> None:
     tx.update_or_insert(plans, {"id": session}, **values)
 
 
@@ -63,6 +68,5 @@ def list_proposals(connection: Connection, session: int, form: Inquiry | None) -
 
 
 def units_of_kind(connection: Connection, kind: str, today: date) -> dict[int, str]:
-    """Return the names of the council's committees or groups, by id."""
     units = (unit for unit in issuing_units(connection).values() if unit.kind == kind)
     return {unit.id: unit.name for unit in units if (unit.last_day or today) >= today}

@@ -1,8 +1,6 @@
 """The timetable on a session's questioning page, its buttons, and the resolution's page.
 
-Questioning is the part of a session in which delegates question office holders. The timetable lists
-the steps that prepare it. A proposal is a suggested topic, and a group is a topic that has been
-entered in the session.
+A proposal is a suggested topic, and a group is a topic that has been entered in the session.
 """
 
 from collections.abc import Callable, Iterator
@@ -64,7 +62,6 @@ NOTICE = timedelta(days=10)  # how long before its date a step becomes a to-do
 
 
 def section(request: PageRequest, subject: str) -> Timetable | None:
-    """Load the timetable for the questioning page of a council's session."""
     context = get_session(request)
     if not is_council_session(request, context.number):
         return None
@@ -75,7 +72,7 @@ def section(request: PageRequest, subject: str) -> Timetable | None:
 
 
 def _load_timetable(request: PageRequest, context: SessionContext) -> Timetable:
-    return Timetable(request.db, request, Topics(request.db, context.number, context.meeting))
+    return Timetable(request, Topics(request.db, context.number, context.meeting))
 
 
 def _get_council_session(request: PageRequest) -> SessionContext:
@@ -86,7 +83,6 @@ def _get_council_session(request: PageRequest) -> SessionContext:
 
 
 def act(request: PageRequest) -> Response:
-    """Carry out the timetable's action that the path names."""
     context, action = _get_council_session(request), request.path["act"]
     if action not in (*FORMS, *CHANGES, "apply", "agenda"):
         raise NotFound
@@ -197,7 +193,6 @@ def resolution_page(request: PageRequest, refusal: UserError | None = None) -> R
 
 
 def save_assessment(request: PageRequest) -> Response:
-    """Save the clerk's assessment of the questioning, for the resolution's first article."""
     context = _get_council_session(request)
     refuse_closed_session(context.meeting)
     subject = assessment_subject(context.number)
@@ -248,6 +243,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
     step, opening = timetable.next, timetable.topics.opening
     due = timetable.topics.due(step) if step else None
     near = due and opening and due.day - NOTICE <= request.today < opening
-    if step and due and near and timetable.lines[step].progress is not Progress.WAITING:
+    if step and due and near and timetable.rows[step].progress is not Progress.WAITING:
         title = text(language, f"questioning_plan.step_{step}")
         yield Todo(title=title, detail=meeting.session.name, path=path, act=act, due=due.day)

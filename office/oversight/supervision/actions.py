@@ -1,9 +1,4 @@
-"""Closes and reopens a supervision, reminds those who lead it, and undoes a change.
-
-A supervision's delegation is the team that carries it out. The notice is the paper that announces a
-supervision to the supervised bodies. Its annex, the outline, says what they must report on. It is
-locked while it is being signed and once it is issued.
-"""
+"""Closes and reopens a supervision, reminds those who lead it, and undoes a change."""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -117,8 +112,6 @@ def _people_to_remind(tx: Change, request: PageRequest, supervision: Supervision
 
 
 def undo(request: PageRequest) -> Response:
-    """Take back the user's last change to a supervision."""
-
     def take_back(tx: Change) -> str:
         id = get_supervision(tx.connection, request, managed_by(actor_of(request))).id
         notice_is_locked = store.is_locked(store.papers_of(tx.connection, id).get(Kind.NOTICE))

@@ -1,9 +1,6 @@
 """Offers a supervision's issued conclusion and notice as the texts from which tasks are given.
 
-The conclusion is its final paper, with demands on the supervised bodies. The notice is the paper
-that announces a supervision to the supervised bodies. Its annex, the outline, says what they must
-report on. `key` is the supervision's id. A subject is the key of a paper or of a task's source,
-such as `conclusion:3`.
+`key` is the supervision's id.
 """
 
 from collections.abc import Collection, Iterator
@@ -89,7 +86,6 @@ def dependents(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
 
 
 def _planned_visits(request: PageRequest, id: int) -> Iterator[Dependent]:
-    """Yield the supervision's visits that are still to come."""
     query = select(visits).filter_by(supervision=id, state=State.OPEN).order_by(visits.c.day)
     planned = fetch_all(request.db, FieldVisit, query.where(visits.c.day >= request.today))
     for visit in planned:

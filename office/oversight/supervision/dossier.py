@@ -1,9 +1,7 @@
 """Words a supervision's papers: plan, notice, outline, report and conclusion.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. A paper's facts are its generated opening: legal basis,
-topic, bodies, team and days. Only the plan and the notice have them. A paper has a typed number if
-it was issued outside this system. Its subject is the key under which its text is stored.
+A paper's facts are its generated opening: legal basis, topic, bodies, team and days. Only the plan
+and the notice have them.
 """
 
 import re
@@ -52,7 +50,6 @@ def topic_of(title: str) -> str:
 
 
 def _scope_line(scope: str) -> str:
-    """Return a supervision's scope as a sentence of its paper."""
     if scope and not scope.lower().startswith("phạm vi"):
         scope = ("\n" if "\n" in scope else " ").join((say("supervision.paper_scope"), scope))
     return f"{scope}." if scope[-1:].isalnum() else scope
@@ -64,8 +61,6 @@ def overseer_of(language: str, work: Supervision | ProgrammeProposal) -> str:
 
 
 class Dossier(Struct, frozen=True):
-    """A supervision with all that its papers are worded from."""
-
     supervision: Supervision
     people: Sequence[DelegationMember]
     bodies: list[str]
@@ -86,7 +81,6 @@ class Dossier(Struct, frozen=True):
         return say(f"supervision.alone_{key}" if alone else f"supervision.{key}", **values)
 
     def is_locked(self, kind: Kind) -> bool:
-        """Return whether a paper is being signed or is issued, and so can no longer change."""
         return store.is_locked(self.papers.get(issued_as(kind)))
 
     def is_issued(self, kind: Kind) -> bool:
@@ -139,7 +133,6 @@ class Dossier(Struct, frozen=True):
         )
 
     def paper(self, connection: Connection, kind: Kind, council: str = "") -> AssembledPaper:
-        """Return a paper with its stored text."""
         return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
 
     def _settled(self, kind: Kind) -> Settled | None:
@@ -214,7 +207,6 @@ class Dossier(Struct, frozen=True):
         yield self.say("plan_bodies", bodies="; ".join(self.bodies))
 
     def _facts(self, opening: Iterable[str], answer_by: str) -> str:
-        """Return a paper's opening, followed by its delegation and its days."""
         lines = list(opening)
         for at, person in enumerate(self.people, 1):
             who = ", ".join(filter(None, (person.name, person.title)))

@@ -61,7 +61,6 @@ class StatusText:
 
     @property
     def phrase(self) -> str:
-        """A few words that say how far the supervision is."""
         status = self.status
         if status.owed is None:
             return self._phrase_after_conclusion
@@ -140,7 +139,6 @@ class StatusText:
 
     @property
     def _facts(self) -> dict[Step, str]:
-        """The day or the count that is shown under each step."""
         status, supervision = self.status, self.supervision
         tallies = {
             Step.OUTLINE: status.answers,

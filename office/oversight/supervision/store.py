@@ -1,15 +1,13 @@
 """Reads supervisions with how far each is, in a few queries however many they are.
 
-The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
-outline, says what they must report on. A subject is the key of the source of tasks: `outline:<id>`
-for the bodies' reports, and `conclusion:<id>` for the demands of the final paper. A paper has a
-typed number if it was issued elsewhere.
+A subject is the key of the source of tasks: `outline:<id>` for the bodies' reports, and
+`conclusion:<id>` for the demands of the final paper.
 """
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, Unpack
 
 from msgspec import Struct, convert
 from sqlalchemy import (
@@ -117,7 +115,6 @@ class PaperRecord(Struct, frozen=True):
 def load_statuses(
     connection: Connection, today: date, *which: ColumnElement[bool]
 ) -> list[SupervisionStatus]:
-    """Return the status of each supervision that meets the conditions, by its first day."""
     query = select(supervisions).where(*which).order_by(*supervisions.c["first_day", "id"])
     loaded = {
         supervision.id: supervision
@@ -178,7 +175,6 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
 
 
 def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict[int, int]:
-    """Return by supervision how many recommendations are held back from becoming tasks."""
     own = drafts.c.subject.in_(subjects), drafts.c.state == State.OPEN
     counted = select(drafts.c.subject, func.count()).where(*own).group_by(drafts.c.subject)
     return {subjects[subject]: count for subject, count in connection.execute(counted)}
@@ -188,7 +184,6 @@ def _count_held_drafts(connection: Connection, subjects: dict[str, int]) -> dict
 def _by_subject(
     subjects: tuple[str, ...], done: ColumnElement[bool], today: date
 ) -> Select[*tuple[Any, ...]]:
-    """Select each subject with the fields of its `Tally`."""
     count, owed = func.count(), IS_OPEN & ~done
     late = count.filter(owed & overdue(today))
     counted = select(tasks.c.subject, count.filter(done), count, count.filter(owed), late)
@@ -204,7 +199,6 @@ def _tallies(
 
 
 def load_supervision(connection: Connection, id: int) -> Supervision:
-    """Return a supervision that is known to exist."""
     return fetch_one(connection, Supervision, select(supervisions).filter_by(id=id))
 
 
@@ -227,7 +221,6 @@ def bodies_of(connection: Connection, id: int) -> Sequence[SupervisedBody]:
 
 
 def papers_of(connection: Connection, id: int) -> dict[str, PaperRecord]:
-    """Return a supervision's submitted or numbered papers, by their kind."""
     rows = connection.execute(_PAPERS.where(papers.c.supervision == id))
     return {row.kind: convert(row._mapping, PaperRecord) for row in rows}
 
@@ -246,19 +239,23 @@ def written_kinds(connection: Connection, id: int) -> frozenset[Kind]:
 
 
 def is_locked(paper: PaperRecord | None) -> bool:
-    """Return whether a paper is being signed or is issued."""
     return paper is not None and bool(paper.day or paper.state in UNISSUED)
 
 
-def set_paper(tx: Change, id: int, kind: Kind, **values: Any) -> None:
-    """Update a supervision's paper of one kind, or insert it."""
+class PaperColumns(TypedDict, total=False):
+    fixed: str
+    outgoing: int | None
+    notation: str
+    day: date | None
+
+
+def set_paper(tx: Change, id: int, kind: Kind, **values: Unpack[PaperColumns]) -> None:
     if result := tx.connection.scalar(select(papers.c.id).filter_by(supervision=id, kind=kind)):
         tx.update(papers, result, **values)
     else:
-        tx.insert(papers, **empty_text_values(papers) | {"kind": kind} | values, supervision=id)
+        tx.insert(papers, **{**empty_text_values(papers), **values, "kind": kind}, supervision=id)
 
 
 def check_open(supervision: Supervision) -> None:
-    """Refuse if the supervision is closed."""
     if supervision.closed_on:
         raise UserError("supervision.is_closed")

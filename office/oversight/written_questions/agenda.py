@@ -1,11 +1,6 @@
 """Puts objections, and the questions that a ruling refers to a meeting, on an agenda.
 
 If its meeting is cancelled, the matter waits for the next one.
-
-A written question is one that a delegate puts to an office holder, who answers in writing. If the
-delegate objects to the answer, the Standing Committee makes a ruling. A question is referred if the
-ruling sends it to a meeting or session. A matter is an agenda item to be placed, its subject is its
-key, and a placement says which meeting has it.
 """
 
 from collections.abc import Iterable, Sequence
@@ -70,7 +65,6 @@ def _meetings(request: PageRequest, purpose: str) -> list[int]:
 
 
 def next_meetings(request: PageRequest, found: Iterable[Question]) -> dict[int, NextMeeting]:
-    """Return where each objected or referred question is to be dealt with, by its id."""
     waiting = [question for question in found if question.stage in (Stage.OBJECTED, Stage.REFERRED)]
     subjects = [_matter(question).subject for question in waiting]
     placed = placements(request.site, subjects) if waiting else []
@@ -139,19 +133,16 @@ def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
 
 
 def _is_obsolete(question: Question, subject: str) -> bool:
-    """Return whether the objection or ruling behind an agenda item no longer stands."""
     if subject.startswith(f"{_PREFIX}objection:"):
         return not any(answer.objection for answer in question.answers[-1:])
     return question.stage != Stage.REFERRED or subject != _matter(question).subject
 
 
 def obsolete_items_of(request: PageRequest, question: Question) -> list[Placement]:
-    """Return one question's obsolete agenda items."""
     return [placed for other, placed in obsolete_items(request) if other.id == question.id]
 
 
 def take_off_agenda(request: PageRequest, question: Question) -> None:
-    """Remove a question's obsolete items from the meeting that the form names."""
     reason = say("written_questions.why_removed")
     for placed in obsolete_items_of(request, question):
         if request.form["remove"] == str(placed.session):

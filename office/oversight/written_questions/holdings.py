@@ -1,8 +1,6 @@
 """The open questions whose answer would go to a delegate who leaves.
 
-This lets the office hand them over to another delegate. A `Held` is one such question, and it is
-`lost` if the leaver can no longer receive its answer. A question asked at a meeting may exist only
-in that meeting's journal (its log of events).
+This lets the office hand them over to another delegate.
 """
 
 from collections.abc import Iterator
@@ -26,7 +24,6 @@ from office.sessions.session.access import FORM_TIMEOUT
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the open questions whose answer goes to the person who leaves."""
     request, person = departure.request, departure.person
     recipients = Recipients(connection, departure.day)
     theirs = (questions.c.person == person) | (questions.c.recipient == person)
@@ -79,7 +76,6 @@ def _only_in_journals(connection: Connection, request: PageRequest) -> Iterator[
 
 
 def _hand_over(tx: Change, departure: Departure, key: str, person: str) -> None:
-    """Make another delegate the recipient of a question's answer."""
     question = or_404(queries.load(tx.connection, departure.request, key))
     operations.change_recipient(tx, operations.store(tx, question), person)
 

@@ -1,9 +1,4 @@
-"""Takes a written question from stage to stage. The caller checks the rights and the stage.
-
-A letter forwards the question to the office holder (the respondent), who gets a task to answer it.
-If the delegate objects to the answer, the Standing Committee makes a ruling. A subject is the key
-of the row that a paper is about, such as `question-letter:12`.
-"""
+"""Takes a written question from stage to stage. The caller checks the rights and the stage."""
 
 from datetime import date
 from typing import Any
@@ -154,7 +149,6 @@ def answer_due(connection: Connection, start: date) -> Due:
 
 
 def current_request(connection: Connection, question: Question) -> Request | None:
-    """Return the task that asks for the question's next answer, if there is one."""
     return load_requests(connection, [question.request_key]).get(question.request_key)
 
 
@@ -173,7 +167,6 @@ def ask_for_answer(tx: Change, question: Question, paper: OutgoingPaper) -> None
 
 
 def _new_task(tx: Change, question: Question, title: str) -> NewTask:
-    """Describe the task of answering a question, with the deadline counted from today."""
     today = localtime(tx.now).date()
     bodies = Bodies(tx.connection, today)
     return NewTask(
@@ -203,13 +196,16 @@ def _deadline(connection: Connection, start: date) -> dict[str, Any]:
     return {"due": due.day, "due_basis": basis}
 
 
-def add_answer(tx: Change, question: Question, **values: Any) -> Answer:
+def add_answer(
+    tx: Change, question: Question, *, report: int | None = None, notation: str = "", text: str = ""
+) -> Answer:
     """Pass an answer to the delegate, whose time to object starts today."""
     today = localtime(tx.now).date()
     object_by = Deadlines(tx.connection).due("answer_contest", today).day
     delete_notices(tx.connection, question.own_path, NOTICES.values())
     notify_delegate(tx, question, NOTICES[Stage.ANSWERED])
-    return _insert_answer(tx, question, Answer(day=today, object_by=object_by, **values))
+    answer = Answer(day=today, object_by=object_by, report=report, notation=notation, text=text)
+    return _insert_answer(tx, question, answer)
 
 
 def enter_answer(
@@ -222,15 +218,22 @@ def enter_answer(
         FILES.amend(tx, answer.id, files, "")
         return
     lead = Body(request.task.body, request.task.unit)
-    values = {"claim": Status.DONE, "day": day, "notation": notation, "text": text}
-    report = reports.draft(tx, request.task.id, lead, on_paper=True, **values)
+    report = reports.draft(
+        tx,
+        request.task.id,
+        lead,
+        on_paper=True,
+        claim=Status.DONE,
+        day=day,
+        notation=notation,
+        text=text,
+    )
     EVIDENCE.amend(tx, report, files, "")
     reports.send(tx, report)
     reports.judge(tx, report, accepted=True)  # `hooks.changed` passes it on
 
 
 def notify_delegate(tx: Change, question: Question, key: str) -> None:
-    """Notify the delegate who gets the question's answer, if there is one."""
     if person := Recipients(tx.connection, localtime(tx.now).date()).of(question).person:
         notify(tx.connection, person, key, tx.now, link=question.own_path, code=question.code)
 

@@ -1,6 +1,5 @@
 """Builds and saves the form for each step of a written question.
 
-A written question is one that a delegate puts to an office holder, who answers in writing.
 "delivery" notes the day on which the office holder received it. The delegate may "accept" the
 answer or "object", and "rule" records the Standing Committee's decision on an objection.
 "recipient" names who gets the answer once the asker's mandate has ended.
@@ -82,7 +81,6 @@ def submit(tx: Change, request: PageRequest, form: forms.QuestionForm) -> int:
 def step_form(
     request: PageRequest, question: Question, step: str, *, by_office: bool
 ) -> forms.DatedForm:
-    """Build the form of a step, with its initial values and the range of its day."""
     if step == "edit":
         return question_form(request.db, request, question, by_office=by_office)
     if step == "recipient":

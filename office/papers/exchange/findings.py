@@ -1,7 +1,4 @@
-"""Checks a document that has arrived, and words each result for the clerk.
-
-A package is the message in which it came. A ground is a standard reason to refuse it.
-"""
+"""Checks a document that has arrived, and words each result for the clerk."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -11,6 +8,7 @@ from msgspec import convert
 from sqlalchemy import Connection
 
 from hub.catalogue import text
+from hub.clock import localtime
 from office.kit.text import format_timestamp
 from office.papers.exchange import signature
 from office.papers.exchange.decisions import entry_for
@@ -58,7 +56,7 @@ def findings_on(
     else:
         findings.append(Finding("late", t("exchange.ground_misaddressed"), "", "misaddressed"))
     came = t("exchange.came", count=package.times, at=format_timestamp(package.arrived_at))
-    double = double_of(connection, entry_for(package))
+    double = double_of(connection, entry_for(package, localtime(package.arrived_at).date()))
     if double and double.id != package.incoming:
         entry = f"{t('incoming.called', serial=double.serial)}, {double.sender}"
         # An update is meant to have the number of the document that it updates.
@@ -86,7 +84,6 @@ def _package_signature(checked: signature.Signature, language: str) -> Finding:
 
 
 def _pdf_signatures(file: Enclosure, language: str) -> Iterator[Finding]:
-    """Yield the findings on the signatures of one PDF."""
     report = current_report(file.report or {})
     if report is None:
         yield Finding("doing", text(language, "incoming.checking"), file.name)

@@ -1,8 +1,6 @@
 """Files a package that has been read: as a new document, a duplicate, a status or a recall.
 
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. A recall asks for a document back. A revoking document does the same,
-but is a paper of its own.
+A revoking document does the same, but is a paper of its own.
 """
 
 from collections.abc import Sequence
@@ -40,7 +38,7 @@ DOCUMENTS = (State.WAITING, State.ACCEPTED, State.REFUSED, State.RECALLED, State
 LONGEST_NAME, LONGEST_TEXT = 200, 2000  # the package keeps the rest
 
 
-class Arrival:
+class PackageFiler:
     """Files one package of the inbox, within one change."""
 
     def __init__(self, tx: Change, id: int, sender: Organ, own_id: str) -> None:
@@ -55,7 +53,6 @@ class Arrival:
         self._mark(sender=sender.id[:LONGEST_NAME], sender_name=name, own_id=own_id, fault=None)
 
     def take_status(self, status: Status) -> None:
-        """Apply a status: a recall of their document, or news of one that we sent."""
         if status.code is StatusCode.RECALL_ASKED:
             self._take_recall(status.about, status.description)
         else:
@@ -183,7 +180,6 @@ class Arrival:
         )
 
     def _describe(self, document: Document, files: list[Values]) -> InboxMessage:
-        """Store what a document says in the package's columns, and return the package."""
         is_update = document.business.purpose is Purpose.UPDATE
         updates = (document.business.about or document.id) if is_update else ""
         # Two updates may differ in nothing but their reason.
@@ -227,7 +223,6 @@ class Arrival:
         return not organs or not self._our_codes.isdisjoint(organs)
 
     def _mark(self, **values: object) -> InboxMessage:
-        """Update columns of the package that is being filed, and return it."""
         return update_package(self._tx.connection, self._id, **values)
 
 

@@ -1,9 +1,6 @@
-"""Puts messages into the outbox, in the same transaction as the action that they report.
+"""Puts messages into the outbox, in the same transaction as the action that they report."""
 
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document. A round is one run of the job that fetches and posts packages. The link
-is the connection to the axis, the government's service that carries them.
-"""
+from typing import TypedDict, Unpack
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
@@ -94,7 +91,6 @@ def send_again(connection: Connection, package: int) -> None:
 
 
 def update_package(connection: Connection, package: int, /, **values: object) -> InboxMessage:
-    """Update columns of a package in the inbox, and return the package as it is now."""
     marked = inbox.update().filter_by(id=package).values(values)
     return fetch_one(connection, InboxMessage, marked.returning(inbox))
 
@@ -105,19 +101,28 @@ def fault_of(error: UserError) -> Fault:
 
 
 def wake(connection: Connection) -> None:
-    """Make the next round due at once."""
     note_link(connection, polled_at=None)
     if job := connection.scalar(select(jobs.c.id).filter_by(periodic=ROUND)):
         resume(connection, job)
 
 
-def note_link(connection: Connection, **values: object) -> None:
-    """Update the state of the link to the axis, creating its row if necessary."""
+class LinkColumns(TypedDict, total=False):
+    polled_at: int | None
+    reached_at: int
+    away_since: int | None
+    fault: Fault | None
+    listed_at: int
+    list_scheduled_at: int
+    list_checked_at: int
+    list_fault: Fault | None
+    list_version: str
+
+
+def note_link(connection: Connection, **values: Unpack[LinkColumns]) -> None:
     if not connection.execute(link.update().values(values)).rowcount:
         connection.execute(link.insert().values(id=1, **values))
 
 
 def _add(tx: Change, **columns: object) -> int:
-    """Insert a row into the outbox, and return its id."""
     new = outbox.insert().values(owner=tx.by.actor, queued_at=tx.now, **columns)
     return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())

@@ -1,8 +1,4 @@
-"""Reads the stored packages, and checks their files for viruses, secrecy and signatures.
-
-A package is one XML message exchanged with another body: a document with its files, or a status
-that reports on a document.
-"""
+"""Reads the stored packages, and checks their files for viruses, secrecy and signatures."""
 
 from pathlib import Path
 
@@ -57,7 +53,6 @@ def unpack_all(job: Job) -> None:
 
 
 def copy_kept(settings: Settings, digest: str, folder: Path) -> Path:
-    """Copy a stored file into a folder, and return its path there."""
     with store_errors(), (folder / digest).open("wb") as copy:
         copy.writelines(open_store(settings).read(storage_key(digest)))
     return folder / digest
@@ -85,15 +80,15 @@ def _unpack(job: Job, package: InboxMessage, folder: Path) -> None:
         update_package(
             tx.connection, package.id, signature=signature, warnings=message.warnings, fault=None
         )
-        arrival = exchange_inbox.Arrival(
+        filer = exchange_inbox.PackageFiler(
             tx, package.id, message.sender, job.settings.exchange_organ_id
         )
         if not isinstance(message, Document):
-            arrival.take_status(message)
+            filer.take_status(message)
         elif secret:
-            arrival.refuse_secret(message)
+            filer.refuse_secret(message)
         else:
-            arrival.take_document(message, files)
+            filer.take_document(message, files)
 
 
 def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
@@ -106,12 +101,11 @@ def _take_data(job: Job, package: InboxMessage, document: Document) -> bool:
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
         own_id = job.settings.exchange_organ_id
-        arrival = exchange_inbox.Arrival(tx, package.id, document.sender, own_id)
-        return arrival.take_data(document, data)
+        filer = exchange_inbox.PackageFiler(tx, package.id, document.sender, own_id)
+        return filer.take_data(document, data)
 
 
 def _scan(job: Job, attachment: Attachment) -> None:
-    """Raise BadPackage if an attachment has a virus."""
     try:
         with attachment.open() as content:
             viruses.scan(job.settings, content)

@@ -1,9 +1,7 @@
 """Follows a sent paper at each body, and keeps the outgoing register in step.
 
-A copy is the row that tracks a sent paper at one body. Its `status` is the last code that the body
-has reported, and `recall` how our request to have the paper back stands. A line is one recipient in
-the register, and may mean several bodies. The axis is the government's service that carries
-documents between bodies.
+Its `status` is the last code that the body has reported, and `recall` how our request to have the
+paper back stands.
 """
 
 from collections.abc import Collection, Sequence
@@ -169,7 +167,6 @@ def update_register(tx: Change, paper: int, lines: Collection[int]) -> None:
 
 
 def _delivery_state(meant: list[SentCopy]) -> tuple[Delivery, str]:
-    """Return the state and the remark for a recipient who stands for these copies."""
     if refused := [copy for copy in meant if copy.status == StatusCode.REFUSED]:
         reasons = (f"{copy.name}: {copy.reason}" if meant[1:] else copy.reason for copy in refused)
         return Delivery.REFUSED, "; ".join(reasons)[:MAX_REASON_LENGTH] or "…"

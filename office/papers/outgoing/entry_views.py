@@ -1,11 +1,8 @@
-"""Types a paper or its correction into the register, and edits an entry.
-
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`.
-"""
+"""Types a paper or its correction into the register, and edits an entry."""
 
 from collections.abc import Callable
 from functools import partial
+from typing import cast
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -14,7 +11,6 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
-from office.kit.database.rows import Values
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.papers.outgoing import operations
@@ -32,7 +28,6 @@ FIXED_BY_SIGNERS = ("title", "signer", "secrecy")
 
 
 def form(request: PageRequest) -> Response:
-    """Show or save the form that enters a new paper, or edits the one in the path."""
     if paper_id := save_form(request, partial(_entry_form, request), partial(_save, request)):
         return request.redirect(f"{OUT}/{paper_id}")
     if "id" in request.path:
@@ -41,8 +36,6 @@ def form(request: PageRequest) -> Response:
 
 
 def correct(request: PageRequest) -> Response:
-    """Show or save the form for a paper that replaces an issued one, filled from that one."""
-
     def build_form(connection: Connection) -> PaperForm:
         paper = get_paper(connection, request)
         if not is_typed(paper):
@@ -54,7 +47,7 @@ def correct(request: PageRequest) -> Response:
     def save(tx: Change, filled: PaperForm) -> int:
         subject = f"{CORRECTION}:{parse_id(request.path['id'])}"
         return operations.enter(
-            tx, _columns_from(filled) | {"subject": subject}, request.session.person
+            tx, {**_columns_from(filled), "subject": subject}, request.session.person
         )
 
     if paper_id := save_form(request, build_form, save):
@@ -81,7 +74,6 @@ def _render(
 def _build_form(
     request: PageRequest, connection: Connection, paper: OutgoingPaper | None
 ) -> PaperForm:
-    """Build the form with what was posted, or else with the paper's stored values."""
     issuers, stored = issuer_names(connection, request.user.language, request.today), None
     if paper:
         series = {"type": type_of(paper.series), "body": body_of(paper.series)}
@@ -90,7 +82,6 @@ def _build_form(
 
 
 def _entry_form(request: PageRequest, connection: Connection) -> PaperForm:
-    """Build the form for a new paper, or for the path's paper without its fixed fields."""
     if "id" not in request.path:
         return _build_form(request, connection, None)
     paper = get_paper(connection, request)
@@ -107,16 +98,15 @@ def _fixed_fields(paper: OutgoingPaper) -> tuple[str, ...]:
     return FIXED_BY_NUMBER if is_entered(paper) else FIXED_BY_NUMBER + FIXED_BY_SIGNERS
 
 
-def _columns_from(filled: PaperForm) -> Values:
+def _columns_from(filled: PaperForm) -> operations.EnteredPaper:
     """Return the columns that a form sets. Its body and type together make the series."""
     values = {name: value for name, value in filled.data.items() if name != "secrecy"}
     if "type" in values:
         values["series"] = series_of(values.pop("body"), values.pop("type"))
-    return values
+    return cast(operations.EnteredPaper, values)
 
 
 def _save(request: PageRequest, tx: Change, filled: PaperForm) -> int:
-    """Enter a new paper or amend the one in the path, and return its id."""
     values = _columns_from(filled)
     if "id" not in request.path:
         return operations.enter(tx, values, request.session.person)

@@ -1,8 +1,6 @@
 """The outgoing register's three tabs, its strip with the next numbers, and its printed form.
 
-The tabs list the numbered papers, those that wait, and those that a recipient refused. A series is
-one issuing body's yearly run of numbers for one type of paper. A notation is the number as it is
-printed, such as `25/NQ-HĐND`.
+The tabs list the numbered papers, those that wait, and those that a recipient refused.
 """
 
 from collections.abc import Collection, Iterator
@@ -23,7 +21,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.papers.outgoing.issuers import issuer_names
 from office.papers.outgoing.operations import IN_BOOK, UNISSUED, State
-from office.papers.outgoing.queries import hidden, known, lines_of
+from office.papers.outgoing.queries import entries_of, hidden, known
 from office.papers.outgoing.recipients import Delivery, with_delivery
 from office.papers.outgoing.series import (
     NORMATIVE,
@@ -92,7 +90,7 @@ PRINTER = Printer(
     widths=tuple(PRINTED.values()),
     record=OutgoingPaper,
     hidden=hidden,
-    lines=lines_of,
+    lines=entries_of,
 )
 NAMED_SERIES = 3
 
@@ -103,7 +101,6 @@ def numbered_in(year: int) -> ColumnElement[bool]:
 
 
 def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Tab]:
-    """Yield the register's three tabs with their counts, if the user may read it."""
     if not may(actor_of(request), OVERSEE, None):
         return
     listed = known(request)
@@ -116,7 +113,6 @@ def tabs(connection: Connection, request: PageRequest, year: int) -> Iterator[Ta
 
 
 def book(request: PageRequest) -> Response:
-    """Show the papers that were numbered in the chosen year."""
     return _render_page(request, BOOK, numbered_in(year_of(request)), "book")
 
 
@@ -141,7 +137,6 @@ def waiting_context(
 
 
 def refused(request: PageRequest) -> Response:
-    """Show the issued papers that a recipient has refused."""
     return _render_page(request, BOOK, with_delivery(Delivery.REFUSED) & known(request), "refused")
 
 
@@ -164,13 +159,12 @@ def _context(
     papers = [OutgoingPaper.from_mapping(row) for row in values["list"].rows]
     among = outgoing.c.id.in_([paper.id for paper in papers])
     withheld_ids = set(request.db.scalars(select(outgoing.c.id).where(among, withheld)))
-    values["lines"] = lines_of(request.db, papers, withheld_ids, request.user.language)
+    values["lines"] = entries_of(request.db, papers, withheld_ids, request.user.language)
     values |= _next_step_values(request, ~withheld)
     return values
 
 
 def _with_issuers(request: PageRequest, listed: Book) -> Book:
-    """Return the list with the names of all issuing bodies in its filter."""
     named = replace(ISSUER, titles=issuer_names(request.db, request.user.language, date.min))
     return replace(
         listed, filters=tuple(named if column is ISSUER else column for column in listed.filters)
@@ -178,14 +172,11 @@ def _with_issuers(request: PageRequest, listed: Book) -> Book:
 
 
 def print_book(request: PageRequest) -> Response:
-    """Start the job that prints a year of the register."""
     listing = _with_issuers(request, BOOK)
     return replace(PRINTER, listing=listing).start(request)
 
 
 class _ReadyCount(Record, frozen=True):
-    """How many papers of one state and series wait for a number."""
-
     state: str
     series: str
     papers: int

@@ -1,8 +1,4 @@
-"""The pages that set the bodies' codes, and the number from which each series continues.
-
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it.
-"""
+"""The pages that set the bodies' codes, and the number from which each series continues."""
 
 import re
 from collections.abc import Iterable
@@ -44,19 +40,17 @@ def continue_series_from(tx: Change, series: str, year: int, last: int) -> None:
         tx.insert(starts, series=series, year=year, last=last)
 
 
-def unused_series(
-    connection: Connection, request: PageRequest, among: Iterable[str]
-) -> dict[str, str]:
+def unused_series(request: PageRequest, among: Iterable[str]) -> dict[str, str]:
     """Return labels for those of the series that were never used here.
 
     They may have begun in a register on paper, so the clerk is asked for their last number.
     """
     return {
         series: text(request.user.language, f"outgoing.type_{type_of(series)}")
-        + f" (…/{symbol_of(connection, series, request.today)})"
+        + f" (…/{symbol_of(request.db, series, request.today)})"
         for series in dict.fromkeys(among)
-        if not count_of(connection, outgoing, outgoing.c.series == series, IN_USE)
-        and not count_of(connection, starts, starts.c.series == series)
+        if not count_of(request.db, outgoing, outgoing.c.series == series, IN_USE)
+        and not count_of(request.db, starts, starts.c.series == series)
     }
 
 
@@ -83,7 +77,6 @@ def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
 
 
 def numbers(request: PageRequest) -> Response:
-    """Show the next number of each series, and save where a series continues."""
     today = localtime(request.now).date()
     numbered = select(outgoing.c.series).filter_by(year=today.year).where(outgoing.c.number > 0)
 
@@ -119,8 +112,6 @@ def numbers(request: PageRequest) -> Response:
 
 
 def body_codes(request: PageRequest) -> Response:
-    """Show or save the codes that the issuing bodies have in notations."""
-
     def read(connection: Connection) -> CodesForm:
         issuers = issuer_names(connection, request.user.language, request.today)
         return codes_form(request.user.language, request.form, codes_of(connection), issuers)

@@ -1,15 +1,12 @@
 """Takes an outgoing paper through signing, numbering and issue, or returns or annuls it.
 
-Each step is one transaction, so a crash never leaves it half done. A paper's subject is the key of
-what it was written for, such as `minutes:3`. Each submission of it is a row of its own, an edition.
-An `Allotment` is the next free number of a series. A slice is a package of the office, which may
-register hooks for these steps.
+Each step is one transaction, so a crash never leaves it half done.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
+from typing import Any, Required, TypedDict
 
 from sqlalchemy import Connection, Engine, select
 
@@ -48,6 +45,20 @@ from office.papers.outgoing.series import (
 )
 from office.papers.outgoing.store import find_paper
 from office.papers.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
+
+
+class EnteredPaper(TypedDict, total=False):
+    series: Required[str]
+    title: Required[str]
+    subject: str
+    session: int
+    link: str
+    signer: str
+    drafter: str
+    recipients: list[str]
+    kept_by: str
+    copies: int | None
+    note: str
 
 
 class State(StrEnum):
@@ -95,16 +106,12 @@ def next_signer(connection: Connection, paper: int) -> PaperSigner | None:
 
 
 def signed_by(connection: Connection, paper: int) -> set[str]:
-    """Return the accounts of those who have signed a paper digitally."""
     query = select(signers.c.person).filter_by(outgoing=paper)
     return set(connection.scalars(query.where(signers.c.signed_at.is_not(None)))) - {""}
 
 
-def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
-    """Enter a paper that was written and signed elsewhere, and return its id.
-
-    `values` must have `series` and `title`.
-    """
+def enter(tx: Change, values: EnteredPaper, owner: str) -> int:
+    """Enter a paper that was written and signed elsewhere, and return its id."""
     blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "")
     entered = {"state": State.ENTERED, "owner": owner, "by_hand": True}
     return insert_paper(tx, {**blank, "recipients": [], **values, **entered})
@@ -131,7 +138,6 @@ def check_issuing(office: Engine, settings: Settings, paper: OutgoingPaper) -> N
 
 
 def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:
-    """Return what the slices want a signer to know about a paper."""
     return [note for hook in implementations_of(SIGNING_NOTES) for note in hook(request, paper)]
 
 
@@ -216,7 +222,6 @@ def number_on_paper(tx: Change, paper_id: int, allotment: Allotment) -> None:
 
 
 def issue_scan(tx: Change, paper: int, scan: str) -> None:
-    """Issue a numbered paper with the scan that has this digest."""
     _issue(tx, _require_state(tx, paper, State.NUMBERED), pdf=scan, by_hand=True)
 
 
@@ -246,7 +251,6 @@ def insert_paper(tx: Change, values: Values) -> int:
 
 
 def _derived_columns(values: Values) -> dict[str, str]:
-    """Compute the columns that follow from a paper's others."""
     return derived_values(outgoing, values) | {"kind": kind_of(values["series"])}
 
 

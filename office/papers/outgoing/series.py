@@ -1,8 +1,6 @@
 """Yearly series of numbers. The next one follows from the register, so none is skipped.
 
-A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
-as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it. A typed number
-is one that another module has recorded for a paper issued outside the register.
+A typed number is one that another module has recorded for a paper issued outside the register.
 """
 
 import re
@@ -109,12 +107,10 @@ def own_series(type: str) -> str:
 
 
 def workspace_of(series: str) -> str:
-    """Return the workspace that a series belongs to: the delegation's or the council's."""
     return DELEGATION_WORK if body_of(series) == DELEGATION else COUNCIL_WORK
 
 
 def body_of(series: str) -> str:
-    """Return the key of the body that issues a series."""
     return series.rpartition("/")[0] or COUNCIL
 
 
@@ -169,8 +165,6 @@ def codes_of(connection: Connection) -> dict[str, str]:
 
 
 class NumberedPaper(Record, frozen=True):
-    """The columns of a paper that tell which number it has taken."""
-
     id: int
     series: str
     number: int | None
@@ -219,7 +213,6 @@ class UsedNumbers:
         return {key, self.key_of(present.notation)}
 
     def papers_with(self, notation: str, series: str) -> list[NumberedPaper]:
-        """Return the papers in the register that have this number."""
         keys = self.keys_of(notation, series)
         return [paper for key in keys for paper in self.registered.get(key, ())]
 
@@ -252,7 +245,6 @@ def next_numbers(
     *,
     after: int = 0,
 ) -> list[Allotment]:
-    """Return `next_number` for each series."""
     # Annulled numbers are skipped below. Counting on from them would keep a mistyped start.
     highest = select(outgoing.c.series, func.max(outgoing.c.number)).where(
         outgoing.c.series.in_(series_keys),

@@ -1,10 +1,4 @@
-"""Compares a paper, as people have written it, with the paper as the record words it.
-
-The record is the office's stored data from which a paper is worded. A line is a paragraph or table,
-and its `Rule` says how far it may be changed. A difference's `Severity` says what must happen
-before the paper is submitted: from nothing (`WORDING`) to restoring the record's words (`FIXED`).
-Keys are a line's words in normal form.
-"""
+"""Compares a paper, as people have written it, with the paper as the record words it."""
 
 import re
 from collections import Counter
@@ -41,8 +35,6 @@ _PLACE = re.compile(r"(?i)địa điểm|hội trường|phòng họp|trụ sở
 
 
 class Difference(Struct, frozen=True):
-    """A place where a paper changes, omits or adds to the words of the record."""
-
     severity: Severity
     recorded: str
     written: str
@@ -70,8 +62,6 @@ class _Group:
 
 @dataclass(frozen=True)
 class Comparison:
-    """A paper's two versions: as the record words it, and as people have written it."""
-
     record: Sequence[RecordLine]
     body: Sequence[Block]
     titles: tuple[str, str] = ("", "")  # the record's and the written one
@@ -86,11 +76,9 @@ class Comparison:
 
     @cached_property
     def differences(self) -> list[Difference]:
-        """All differences: in the title, then the body, then the recipients."""
         return [*self._in_title(), *self._in_body(), *self._in_recipients()]
 
     def restored_body(self, ids: Collection[str]) -> list[Block]:
-        """Return the written body with the record's words for these differences."""
         blocks = list(self.body)
         for difference in reversed(self.differences):
             if difference.part == "body" and difference.id in ids:
@@ -98,7 +86,6 @@ class Comparison:
         return blocks
 
     def restores_title(self, ids: Collection[str]) -> bool:
-        """Return whether the title's difference is among these ids."""
         return any(
             difference.part == "title" and difference.id in ids for difference in self.differences
         )
@@ -133,7 +120,6 @@ class Comparison:
         ]
 
     def _in_title(self) -> Iterator[Difference]:
-        """Yield the title's difference, if it has one."""
         recorded, written = self.titles
         if keys_of(recorded) == keys_of(written):
             return

@@ -3,9 +3,6 @@
 A module words a paper by filling the catalogue's sentences with bodies, people, dates, places and
 figures. So a drafted line is matched with its sentence again: the sentence's own words may be
 reworded, and all the others are the record's. A line without a sentence is the record's as a whole.
-
-The record is the office's stored data, and a fact is a run of words taken from it. The catalogue
-holds the software's standard sentences, with placeholders. A token is one word or figure.
 """
 
 import re
@@ -52,16 +49,12 @@ class RecordLine(Struct, frozen=True):
 
 
 class Fact(NamedTuple):
-    """The record's words, as a range of a line's tokens."""
-
     start: int
     end: int
     exact: bool  # else it is prose, in which only figures, names and negations are sure to matter
 
 
 class _Sentence(NamedTuple):
-    """A line of the catalogue, split at its placeholders."""
-
     literals: tuple[str, ...]  # in lower case; one more than there are placeholders
     placeholders: tuple[str, ...]
 

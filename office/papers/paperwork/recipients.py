@@ -15,7 +15,6 @@ _BODY = re.compile(r"\b(UBND (?:tỉnh|thành phố)|(?:UBND|HĐND) (?:xã|phư�
 
 
 def known_bodies(connection: Connection, today: date) -> list[str]:
-    """Return the names of the committees, departments and communes that exist on a day."""
     query = select(unit.c.name).where(
         unit.c.kind.in_(("committee", *OUTSIDE_KINDS)),
         func.coalesce(unit.c.last_day, today) >= today,
@@ -50,7 +49,6 @@ def _is_same_body(name: str, other: str) -> bool:
 
 
 def _shortened(words: str) -> str:
-    """Abbreviate "Ủy ban nhân dân" and "Hội đồng nhân dân"."""
     for short, long in _LONG_NAMES.items():
         words = re.sub(long, short, words)
     return words

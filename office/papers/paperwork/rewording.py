@@ -1,8 +1,6 @@
 """Judges whether other words for a line of the record still say the same.
 
-The record is the office's stored data from which a paper is worded, and a fact is a run of words
-taken from it. A token is one word or figure, and its key is its normal form. A specific token is a
-figure, a name or a negation.
+A specific token is a figure, a name or a negation.
 """
 
 import re
@@ -150,7 +148,6 @@ def words_in_place_of(words: str, recorded: str, written: str) -> str | None:
 
 
 def _kept_places(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
-    """Map the index of each token that was kept to its new index."""
     runs = SequenceMatcher(None, old, new, autojunk=len(old) > 2000).get_matching_blocks()
     return {a + step: b + step for a, b, size in runs for step in range(size)}
 

@@ -30,8 +30,6 @@ NEGATIONS = frozenset(canonical_words("không chưa chẳng trừ miễn vắng 
 
 
 class Token(NamedTuple):
-    """A word or a figure, and where it stands in its line."""
-
     key: str  # dates are ISO, and hours `08:00`
     kind: str  # date, time, number, name, word or sign; a name has a capital inside a sentence
     start: int
@@ -71,7 +69,6 @@ def _key_and_kind(match: re.Match[str], opens_sentence: bool) -> tuple[str, str]
 
 
 def keys_of(line: str) -> list[str]:
-    """Return the normal forms of a line's words and figures."""
     return [token.key for token in tokenize(line)]
 
 
@@ -94,7 +91,6 @@ def people_in(text: str, *, addressed: bool = False) -> set[str]:
 
 
 def _names_in(words: list[str], addressed: bool) -> Iterator[str]:
-    """Yield the people's names in a phrase, in normal form."""
     at = 0
     while at < len(words):
         name = list(takewhile(str.istitle, words[at:]))

@@ -46,8 +46,6 @@ LONGEST_TITLE = 1000
 
 
 class ChosenChanges(NamedTuple):
-    """The changes that were chosen, and what they make of the paper."""
-
     changes: list[FileChange]  # of the body
     blocks: list[Block]
     title: str  # empty if it stays
@@ -55,8 +53,6 @@ class ChosenChanges(NamedTuple):
 
 
 class WordTarget(ABC):
-    """What an upload needs to know of a kind of paper: how to load it and to store changes."""
-
     path: str  # of its page; the upload is at `path`/word
     needs_reason = False
     takes_details = True  # whether a file may change title and recipients
@@ -115,7 +111,6 @@ def take_upload(request: PageRequest, target: WordTarget, done: str = "") -> Res
 
 
 def _read_upload(request: PageRequest) -> ReturnedBody:
-    """Return the body of the uploaded file, or raise `UserError` if there is none."""
     if request.upload is None or not request.upload.content:
         raise UserError("paperwork.file_needed")
     returned = read_returned(request.upload.content)
@@ -138,7 +133,6 @@ def _preview(
     returned: ReturnedBody,
     refusal: UserError | None = None,
 ) -> Response:
-    """Show the changes that a file would make, for the user to choose from."""
     official, changes = _compare(request.db, target, returned)
     has_origin = target.prepare(request.db, returned).origin is not None
     from_file = [change for change in changes if change.source is not Source.HERE]
@@ -177,7 +171,6 @@ def _notices(
 
 
 def _has_other_kind(official: Official, returned: ReturnedBody) -> bool:
-    """Return whether a file names another type of document than the paper."""
     return bool(returned.kind) and letters_mark([returned.kind]) != letters_mark([official.kind])
 
 
@@ -273,7 +266,6 @@ def _chosen(
 
 
 def _taken(official: Official, changes: Sequence[FileChange]) -> ChosenChanges:
-    """Apply the chosen changes, and return the paper's new body, title and recipients."""
     body = [change for change in changes if change.part == "body"]
     details = {
         change.part: change.new.text for change in changes if isinstance(change.new, Paragraph)

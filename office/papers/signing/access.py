@@ -1,9 +1,4 @@
-"""Helpers that the signing pages share.
-
-A paper is an outgoing official document. A token is a USB signing key, which a page reaches through
-an agent: a small program on the signer's PC. The plug-in is the Government Cipher Committee's
-program for the same job.
-"""
+"""Helpers that the signing pages share."""
 
 from base64 import b64decode
 from collections.abc import Callable
@@ -37,14 +32,12 @@ PAPER_ERRORS = (
 
 
 def signing_of(request: PageRequest) -> Signing:
-    """Return the object that signs and issues as the request's user."""
     return Signing(
         request.site.office, request.site.auth.settings, request.acting_user, request.now
     )
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:
-    """Render one of the signing templates, with the helpers that they all use."""
     values["notes_on"] = partial(signing_notes, request)
     return render(request, f"signing/{template}.html", minute=format_timestamp, **values)
 
@@ -58,7 +51,6 @@ def ask_reason(
     seen: object = "",
     refusal: UserError | None = None,
 ) -> Response:
-    """Show the form that asks why a paper is returned, or taken back by its author."""
     values = {"about": title, "origin": path, "takes_back": takes_back, "seen": seen}
     typed = request.form.get("reason", "")
     return page(request, "return", typed=typed, longest=REASON, refusal=refusal, **values)
@@ -93,7 +85,6 @@ def json_refusal(request: PageRequest, error: UserError) -> Response:
 
 
 def decode_base64(raw_value: str) -> bytes:
-    """Decode a certificate or a signature that the page sent in base64."""
     try:
         return b64decode(raw_value, validate=True)
     except ValueError:

@@ -20,8 +20,6 @@ class Place(Struct, frozen=True):
 
 
 class Layout(Struct, frozen=True):
-    """The sizes of a PDF's pages, and the places of its signature fields by name."""
-
     sizes: list[tuple[float, float]]  # of each page
     places: dict[str, Place]
     tested: bool  # a test certificate has signed
@@ -48,7 +46,6 @@ def layout_of(pdf: bytes) -> Layout:
 
 
 def signed_page(pdf: bytes) -> bytes:
-    """Return the page with the signatures as a PNG."""
     from office.papers.signing.pdf import views
 
     return views.page_of(pdf, views.layout_of(pdf).page)

@@ -2,9 +2,8 @@
 
 Nothing is copied, so a new version or a withdrawal shows at once. `access` says who may read them.
 
-To appraise a draft is to examine it in a committee before the council's session. A dossier is the
-documents of one agenda item. In the queries that slices register, `plenary` is the council's
-session and `draft` is its agenda item.
+In the queries that slices register, `plenary` is the council's session and `draft` is its agenda
+item.
 """
 
 from collections.abc import Iterable
@@ -22,7 +21,6 @@ AppraisedItems = dict[tuple[int, str], str]
 
 
 def appraised_items(connection: Connection, session: int) -> AppraisedItems:
-    """Map the council's session and item to the item of this meeting that appraises it."""
     return {
         (row.plenary, row.draft): row.item
         for linked in implementations_of(APPRAISED_ITEMS)
@@ -39,7 +37,9 @@ def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnEleme
 
 
 def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> AppraisedItems:
-    """Return the appraised items that have no papers, or a paper that some member cannot read."""
+    """Return the appraised items that have no documents, or a document that some member cannot
+    read.
+    """
     if not (appraised := appraised_items(connection, session)):
         return {}
     members = {person.id for person in meeting.people.values() if MEMBERS & {*person.roles}}
@@ -61,7 +61,7 @@ def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> 
 def _items_readable_before_issue(
     connection: Connection, session: int, meeting: Meeting
 ) -> set[tuple[int, str]]:
-    """Return the council's items whose unissued papers all members of a meeting may read."""
+    """Return the council's items whose unissued documents all members of a meeting may read."""
     units = [body.unit for body in meeting.host.bodies] if meeting.host else []
     queries = []
     if may_appraise(meeting.host, MEMBERS):

@@ -1,7 +1,4 @@
-"""The short list of models that an administrator chooses from.
-
-A purpose is what a model is used for: "speech" or "similarity".
-"""
+"""The short list of models that an administrator chooses from."""
 
 from functools import cache
 from pathlib import Path

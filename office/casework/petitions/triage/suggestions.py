@@ -1,8 +1,6 @@
 """Suggests the level of government, the agency and the policy area (field) for a petition.
 
-The lead body is the agency that should answer. A kind of evidence is one way to suggest who should
-answer a petition, such as by keywords or by similar petitions. A kind is used only if its record on
-the council's earlier decisions is good. A precedent is such a decision on a similar text.
+A kind is used only if its record on the council's earlier decisions is good.
 """
 
 from collections import defaultdict
@@ -55,7 +53,7 @@ class Guess(Struct, frozen=True, kw_only=True):
     body_suggestions: dict[str, Suggestion]  # who leads, if the clerk chooses that level
     matches: Matches
     letter: list[PhraseMatch]  # words of a complaint or a denunciation
-    marked: list[tuple[str, bool]]  # the text in pieces, and whether each is underlined
+    marked: list[tuple[str, bool]]  # the text in fragments, and whether each is underlined
 
     @property
     def bodies(self) -> dict[str, str]:
@@ -78,7 +76,6 @@ class Guesser:
 
     @cached_property
     def replay(self) -> Replay:
-        """The track record of each kind of evidence on the earlier decisions."""
         return replay(self._vocabulary, self._decisions)
 
     def guess(
@@ -128,12 +125,10 @@ class Guesser:
         )
 
     def usual_body(self, field: str) -> str:
-        """Return who answers for a field according to the council's list."""
-        subject = self.directory.fields.get(normalize_text(field))
-        return self._bodies.of_field(subject.body if subject else "")
+        listed = self.directory.fields.get(normalize_text(field))
+        return self._bodies.of_field(listed.body if listed else "")
 
     def known_bodies(self) -> set[str]:
-        """Return the names that a clerk may want to type."""
         return {
             *(unit.name for unit in self.units if unit.kind != "group"),
             *(decision.body for decision in self._decisions),
@@ -144,12 +139,16 @@ class Guesser:
     @cached_property
     def _vocabulary(self) -> Vocabulary:
         """The phrases that point to the council's fields and bodies, and each field's body."""
-        subjects, current = self.directory.fields.values(), self._bodies.name
+        policy_fields, current = self.directory.fields.values(), self._bodies.name
         keywords = [
-            (word, subject.name) for subject in subjects for word in parse_phrases(subject.keywords)
+            (word, policy_field.name)
+            for policy_field in policy_fields
+            for word in parse_phrases(policy_field.keywords)
         ]
         titles = [
-            (word, subject.name) for subject in subjects for word in parse_phrases(subject.name)
+            (word, policy_field.name)
+            for policy_field in policy_fields
+            for word in parse_phrases(policy_field.name)
         ]
         units = self.directory.units.values()
         departments = [
@@ -162,16 +161,16 @@ class Guesser:
             departments=tuple(filter(all, departments)),
             services=tuple(filter(all, services)),
             field_bodies=tuple(
-                (subject.name, self.usual_body(subject.name)) for subject in subjects
+                (policy_field.name, self.usual_body(policy_field.name))
+                for policy_field in policy_fields
             ),
             field_committees=tuple(
-                (subject.name, current(self.directory.field(subject.name)["committee"]))
-                for subject in subjects
+                (policy_field.name, current(self.directory.field(policy_field.name)["committee"]))
+                for policy_field in policy_fields
             ),
         )
 
     def _case(self, text: str, place: Mapping[str, Any], without: int) -> Case:
-        """Collect a text's phrases and precedents."""
         index = self.replay.index
         return Case(
             self._vocabulary,

@@ -47,7 +47,6 @@ class BodyFinder:
         self._prefixes = {name[: end + 1] for name in self._bodies for end in range(len(name))}
 
     def find(self, text: str) -> Iterator[tuple[int, int, AbolishedBody]]:
-        """Yield the start and end of each abolished body's name."""
         words = [(word, match) for match in _WORD.finditer(text) for word in _words(match[0])]
         end = 0
         for first, (_, opening) in enumerate(words):
@@ -99,7 +98,6 @@ def load_bodies(connection: Connection, day: date) -> BodyFinder:
 
 
 def _national_bodies() -> Iterator[AbolishedBody]:
-    """Yield the ministries, departments, provinces and district bodies that ended in 2025."""
     for successor, names in reform.PORTFOLIOS.items():
         for name in names:
             for kind in ("Bộ", "Sở"):

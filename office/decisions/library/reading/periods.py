@@ -123,7 +123,6 @@ def read_period(
 
 
 def find_periods(sections: Sequence[Section]) -> list[Period]:
-    """Return the sentences of an act's articles that say until when a policy applies."""
     articles = [section for section in sections if section.article]
     dated = [each for each in articles if any(map(_MAY_HAVE_PERIOD.search, each.paragraphs))]
     if not dated or _PROJECT.search(" ".join(articles[0].paragraphs[:2])):
@@ -140,7 +139,6 @@ def find_periods(sections: Sequence[Section]) -> list[Period]:
 
 
 def _periods_in(article: Sequence[Sentence], *, has_one_policy: bool) -> Iterator[Period]:
-    """Yield the periods of one article."""
     opening = article[0]
     if _CHANGING.match(opening.bare):
         return

@@ -1,12 +1,9 @@
-"""An act's text for delegates, whom a PIN does not let into the office's pages.
-
-The grounds of a status, such as "repealed", are the quoted sentences that cause it.
-"""
+"""An act's text for delegates, whom a PIN does not let into the office's pages."""
 
 from functools import partial
 
 from msgspec import to_builtins
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
@@ -28,7 +25,6 @@ MY_ACTS = "/my/acts"
 
 
 def own_act(request: PageRequest) -> Response:
-    """Show an act on a delegate's own page, with the grounds of a status if they are asked for."""
     language = request.user.language
     grounds = _grounds(request, language) if "grounds" in request.query else None
     return render(
@@ -38,7 +34,6 @@ def own_act(request: PageRequest) -> Response:
 
 @json_errors
 def tablet_act(request: PageRequest) -> Response:
-    """Return an act, one of its sections or the grounds of a status as JSON."""
     if "grounds" in request.query:
         return json_response(to_builtins(_grounds(request, screen_language(request))))
     only = request.query.get("section", "")
@@ -46,22 +41,19 @@ def tablet_act(request: PageRequest) -> Response:
 
 
 def screen_language(request: PageRequest) -> str:
-    """Return the language that the request names, since a tablet keeps its own."""
     language = request.query.get("language", "")
     return language if language in LANGUAGES else request.user.language
 
 
-def _may_read(connection: Connection, request: PageRequest, key: str) -> bool:
+def _may_read(request: PageRequest, key: str) -> bool:
     query = select(passages.c.act).where(passages.c.act == key, findable_passages(request))
-    return connection.scalar(query.limit(1)) is not None
+    return request.db.scalar(query.limit(1)) is not None
 
 
 def _get_act(request: PageRequest) -> Act:
     """Return the act in the path, or raise NotFound if the user may not read it."""
     key = request.path["key"].replace("\0", "")
-    acts = (
-        load_acts(request.db, [key], request.today) if _may_read(request.db, request, key) else {}
-    )
+    acts = load_acts(request.db, [key], request.today) if _may_read(request, key) else {}
     return or_404(acts.get(key))
 
 
@@ -70,7 +62,7 @@ def _grounds(request: PageRequest, language: str) -> Grounds:
     audience = Audience(
         language,
         lambda key, excerpt: f"{MY_ACTS}/{key}#{section_anchor(excerpt.section)}",
-        may_read=partial(_may_read, request.db, request),
+        may_read=partial(_may_read, request),
     )
     act = _get_act(request)
     return load_grounds(request.db, act, request.query["grounds"], audience)

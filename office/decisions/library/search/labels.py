@@ -1,8 +1,4 @@
-"""How search results and a delegate's screens name an act and its status.
-
-A place is an article, a clause or a point of an act. A provision is the place that a search result
-quotes. A limit narrows a change, for example to an area or a period.
-"""
+"""How search results and a delegate's screens name an act and its status."""
 
 from collections.abc import Iterable
 from itertools import islice
@@ -22,17 +18,14 @@ MAX_REPEALED = 5  # one passage may list a hundred acts
 
 
 def act_name(language: str, act: Act) -> str:
-    """Return an act's kind and number."""
     return f"{text(language, f'life.kind_{act.kind}')} {act.number}".strip()
 
 
 def act_origin(act: Act) -> str:
-    """Return an act's issuer and date."""
     return joined(act.issuer, f"{act.day:%d/%m/%Y}" if act.day else "")
 
 
 def place_label(language: str, article: str, annex: int) -> str:
-    """Return the label of an article, which also says if it is in an annex."""
     return joined(
         text(language, "library.in_annex") if annex else "",
         article and text(language, "life.article", number=article),
@@ -40,7 +33,6 @@ def place_label(language: str, article: str, annex: int) -> str:
 
 
 def status_label(language: str, act: Act) -> str:
-    """Return the act's status, with what has become of the acts that it amends."""
     force = act.force()
     return joined(_badge(language, act, "", force), *_lapses(language, force))
 
@@ -59,7 +51,6 @@ def _badge(language: str, act: Act, place: str, force: Force) -> str:
 
 
 def _status(language: str, force: Force) -> str:
-    """Return the words for a status, with its limits or the day on which the act starts."""
     status = text(language, status_key(force.status))
     if force.status != "not_yet" or not force.starts:
         return ", ".join((status, *limit_labels(language, force.limits)))
@@ -71,7 +62,6 @@ def limit_labels(language: str, limits: Iterable[Limit]) -> list[str]:
 
 
 def _lapses(language: str, force: Force) -> list[str]:
-    """Return a label for each related act that has lost its force."""
     return [
         f"{lapse.number}: {_changed_by(language, lapse.cause)}"
         if lapse.cause
@@ -81,7 +71,6 @@ def _lapses(language: str, force: Force) -> list[str]:
 
 
 def change_label(language: str, relation: Relation) -> str:
-    """Return the label for what another act does to this one."""
     return joined(
         relation.part,
         _changed_by(language, relation),
@@ -91,7 +80,6 @@ def change_label(language: str, relation: Relation) -> str:
 
 
 def _changed_by(language: str, relation: Relation) -> str:
-    """Return words such as "repealed by", with the number of the acting act."""
     by = (relation.by.notation or relation.by.title) if relation.by else ""
     return f"{text(language, f'resolutions.by_{relation.kind}')} {by}"
 

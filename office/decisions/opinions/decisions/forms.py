@@ -1,8 +1,4 @@
-"""The form of a written decision, and the usual matters that it can start from.
-
-A written decision is a vote that the Standing Committee or a committee takes without meeting. A
-usual matter is a recurring kind of question that has a prepared wording.
-"""
+"""The form of a written decision, and the usual matters that it can start from."""
 
 import re
 from collections.abc import Mapping
@@ -14,10 +10,11 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from office.decisions.opinions.decisions.rules import TYPED_FIELDS, Decision
-from office.decisions.opinions.forms import HourField, deadline_of
+from office.decisions.opinions.forms import deadline_of
 from office.kit.council.profile import current_profile
 from office.kit.formats import to_iso_datetime
 from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, SelectField, TextField
+from office.kit.forms.hour_field import HourField
 from office.papers.paperwork.drafts import say
 
 # Article 23(1) of the province's model regulations, and 22(1) of the communes'.
@@ -33,7 +30,7 @@ class DecisionForm(Form):
     submission = TextField("decisions.submission", width=6, longest=300)
     wording = LongTextField("decisions.wording", longest=8000)
     day = DateField("opinions.day", required=True, deadline=True)
-    hour = HourField("opinions.hour", default="17:00")
+    hour = HourField("opinions.hour", default="17:00", width=3)
 
     def __init__(
         self,
@@ -57,7 +54,6 @@ class DecisionForm(Form):
             raise Invalid(field, "decisions.no_resolution")
 
     def row(self) -> dict[str, object]:
-        """Return the column values of `decisions` for what was typed."""
         return {
             "body": to_builtins(self.bodies[self.body.data]),
             "question": self.question.data,
@@ -75,7 +71,6 @@ def _refuse_blanks(field: Field) -> None:
 
 
 def as_typed(decision: Decision) -> dict[str, object]:
-    """Return the values that fill `DecisionForm` for a stored decision."""
     deadline = localtime(decision.deadline)
     words = {name: getattr(decision, name) or "" for name in TYPED_FIELDS}
     return words | {"body": decision.body.key, "day": deadline.date(), "hour": f"{deadline:%H:%M}"}
@@ -101,7 +96,6 @@ def usual_matters() -> tuple[str, ...]:
 
 
 def prepared_wording(matter: str) -> dict[str, object]:
-    """Return the question and the articles with which a usual matter starts."""
     return {
         "question": say(f"decisions.question_{matter}"),
         "wording": say(f"decisions.articles_{matter}"),

@@ -1,7 +1,6 @@
 """Words the notice of a written decision's result, and the Standing Committee's resolution.
 
-A written decision is a vote that the Standing Committee or a committee takes without meeting. A
-paper's facts are fixed by the vote, while its text may be edited.
+A paper's facts are fixed by the vote, while its text may be edited.
 """
 
 from msgspec.structs import asdict
@@ -48,12 +47,12 @@ def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
     bound = named_bodies(request.db, words, request.today, [decision.body.name])
     council = request.site.council()
     if kind == RESOLUTION_PAPER:
-        type, title = RESOLUTION, _subject_of(decision)
+        type, title = RESOLUTION, _title_of(decision)
         facts = _grounds(decision, decision.result, council)
         text = f"QUYẾT NGHỊ:\n{decision.wording}"
     else:
         type = NOTICE
-        title = say("decisions.text_title", subject=lower_first(_subject_of(decision)))
+        title = say("decisions.text_title", subject=lower_first(_title_of(decision)))
         facts = _result_lines(decision, decision.result, ballots)
         text = _remarks(decision, ballots)
     is_resolution = kind == RESOLUTION_PAPER
@@ -76,7 +75,6 @@ def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
-    """Return a resolution's grounds: the law, the regulations, any submission, and the vote."""
     tie = say("decisions.text_by_tie") if result.tie_broken else ""
     day = _day(decision.declared_at)
     cited = _plain(decision.submission or "").removeprefix("Xét ").rstrip(".;, ")
@@ -89,7 +87,6 @@ def _grounds(decision: Decision, result: Result, council: str) -> list[str]:
 
 
 def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]) -> list[str]:
-    """Return the notice's facts: what was asked, the figures, each ballot, and the outcome."""
     rows = []
     for member in decision.roster:
         ballot = ballots.get(member.id)
@@ -100,7 +97,7 @@ def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]
         say(
             "decisions.text_asked",
             body=decision.body.name,
-            subject=lower_first(_subject_of(decision)),
+            subject=lower_first(_title_of(decision)),
             sent=_day(decision.sent_at),
             deadline=_time(decision.deadline),
             declared=_day(decision.declared_at),
@@ -114,7 +111,6 @@ def _result_lines(decision: Decision, result: Result, ballots: dict[str, Ballot]
 
 
 def _form_and_receipt(ballot: Ballot) -> str:
-    """Return whether a ballot came online or on paper, and its receipt code."""
     form = say("decisions.on_paper" if ballot.entered_by else "decisions.online")
     if ballot.received_at:
         form += f" {say('decisions.received_at', time=_time(ballot.received_at))}"
@@ -122,7 +118,6 @@ def _form_and_receipt(ballot: Ballot) -> str:
 
 
 def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
-    """Return the notice's text: the members' remarks, then the closing sentence."""
     lines = [
         f"- {_plain(member.name)}: {_plain(ballots[member.id].remark)}"
         for member in decision.roster
@@ -132,11 +127,11 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
     return "\n".join([say("decisions.text_remarks"), *lines, closing] if lines else [closing])
 
 
-def _subject_of(decision: Decision) -> str:
+def _title_of(decision: Decision) -> str:
     """Turn a decision's question into a paper's title, which begins with "Về"."""
     question = _plain(decision.question).rstrip(".?;: ")
-    is_subject = question.lower().startswith("về ")
-    return tidy_subject(question if is_subject else f"Về việc {lower_first(question)}")
+    is_title = question.lower().startswith("về ")
+    return tidy_subject(question if is_title else f"Về việc {lower_first(question)}")
 
 
 def _plain(words: str) -> str:

@@ -21,7 +21,6 @@ UNKNOWN = "unknown"
 
 
 def attendance(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on attendance, or None before the first sitting."""
     export = context.account.export
     sittings = [sitting for sitting in export.sittings if sitting.opened_at]
     sittings.sort(key=lambda sitting: sitting.opened_at or "")
@@ -55,7 +54,6 @@ def attendance(context: AnnexContext) -> AnnexContents | None:
 
 
 def _legend(context: AnnexContext) -> Paragraph:
-    """Return the paragraph that explains the signs in the table of delegates."""
     t = context.translate
     meanings = (
         f"{t(f'annexes.sign_{kind}')}: {t(f'annexes.attends_{kind}').lower()}"
@@ -65,7 +63,6 @@ def _legend(context: AnnexContext) -> Paragraph:
 
 
 def _entries(context: AnnexContext, sitting: SittingRecord) -> Entries:
-    """Return how each delegate of that sitting attended, and each substitute who came."""
     recorded = {entry.person: entry for entry in sitting.attendance}
     people = context.account.rolls[sitting.id].delegates | substitutes_at(sitting)
     return {person: recorded.get(person) for person in people}
@@ -74,7 +71,6 @@ def _entries(context: AnnexContext, sitting: SittingRecord) -> Entries:
 def _delegate_table(
     context: AnnexContext, people: list[str], sittings: list[SittingRecord], entries: list[Entries]
 ) -> Table:
-    """Return the table with a row for each person and a sign for each sitting."""
     rows = []
     for number, person in enumerate(people, 1):
         signs = (
@@ -97,7 +93,6 @@ def _delegate_table(
 def _row(
     context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
 ) -> TableRow:
-    """Return the spreadsheet's row for one person at one sitting."""
     kind = context.translate(f"annexes.attends_{_kind(entry)}")
     at = format_time(entry.at) if entry else ""
     remarks = "; ".join(_remarks(context, sitting, person, entry))
@@ -112,7 +107,6 @@ def _kind(entry: AttendanceRecord | None) -> str:
 def _remarks(
     context: AnnexContext, sitting: SittingRecord, person: str, entry: AttendanceRecord | None
 ) -> Iterator[str]:
-    """Yield whom a person stood in for, their reason, and any change of their mandate."""
     if entry and (whom := context.account.represented_by(person, sitting.id)):
         yield context.translate("annexes.stands_in", whom=whom)
     if entry and entry.reason:

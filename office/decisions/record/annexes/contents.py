@@ -1,8 +1,4 @@
-"""What an annex holds. The page, the paper and the spreadsheets show the same.
-
-An account is a session's verified record, reduced to what its readers may know. A named vote is one
-that records each delegate's choice.
-"""
+"""What an annex holds. The page, the paper and the spreadsheets show the same."""
 
 from collections.abc import Iterable, Sequence
 from enum import StrEnum, auto
@@ -88,7 +84,6 @@ class AnnexContext:
         return text(self.language, key, **values)
 
     def heads(self, names: str) -> tuple[str, ...]:
-        """Return column headings for names that are separated by spaces."""
         return tuple(self.translate(f"annexes.head_{name}") for name in names.split())
 
     def table(self, heads: str, rows: Iterable[TableRow], widths: Sequence[float] = ()) -> Table:
@@ -106,11 +101,9 @@ class AnnexContext:
         return self.account.distinct_name(person)
 
     def by_name(self, people: Iterable[str]) -> list[str]:
-        """Sort people's ids by their names."""
         return sorted(people, key=lambda person: (sort_key(self.account.name_of(person)), person))
 
     def group(self, person: str) -> str:
-        """Return the name of a person's delegate group, or nothing."""
         known = self.account.people.get(person)
         return self._groups.get(known.group or "", "") if known else ""
 
@@ -129,5 +122,4 @@ def format_time(moment: str | None) -> str:
 
 
 def number_rows(rows: Iterable[TableRow]) -> list[TableRow]:
-    """Put a running number before each row."""
     return [(number, *row) for number, row in enumerate(rows, 1)]

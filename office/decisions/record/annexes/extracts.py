@@ -1,9 +1,4 @@
-"""The extract of a decision: the minutes' own words on one item and its vote, and no others.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-An extract is true (certified) only if it quotes issued minutes; otherwise it is marked as a draft.
-Its subject is the key under which the register of outgoing papers keeps it.
-"""
+"""The extract of a decision: the minutes' own words on one item and its vote, and no others."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -15,8 +10,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from office.decisions.record.account import Account, Decision
 from office.decisions.record.annexes.files import sheet_of
-from office.decisions.record.drafting import DraftLine
-from office.decisions.record.drafting.lines import as_clause
+from office.decisions.record.drafting.lines import DraftParagraph, as_clause
 from office.papers.outgoing.operations import State
 from office.papers.outgoing.store import list_papers
 from office.papers.outgoing.tables import OutgoingPaper, outgoing, signers
@@ -76,13 +70,16 @@ def file_name(account: Account, decision: Decision) -> str:
 def extract_of(
     account: Account,
     decision: Decision,
-    lines: Sequence[DraftLine],
+    paragraphs: Sequence[DraftParagraph],
     source: IssuedMinutes,
     language: str,
 ) -> Official:
-    """Return the extract of a decision. `lines` are the minutes with their manual edits."""
-    blocks = (_opening(account, decision, source, language), *_quoted(account, decision, lines))
-    if any(line.key == f"list:{decision.vote}" for line in lines):
+    """Return the extract of a decision. `paragraphs` are the minutes with their manual edits."""
+    blocks = (
+        _opening(account, decision, source, language),
+        *_quoted(account, decision, paragraphs),
+    )
+    if any(paragraph.key == f"list:{decision.vote}" for paragraph in paragraphs):
         listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
         blocks += (Paragraph(listed, Style.BASIS),)
     paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
@@ -105,7 +102,6 @@ def places_of(account: Account, source: IssuedMinutes, language: str) -> Places:
 
 
 def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
-    """Return the minutes' number and date, as values for a catalogue text."""
     assert minutes.day is not None, "issued minutes have their day"
     return {"number": minutes.notation, "day": dated(minutes.day, language)}
 
@@ -113,7 +109,6 @@ def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
 def _opening(
     account: Account, decision: Decision, source: IssuedMinutes, language: str
 ) -> Paragraph:
-    """Return the paragraph that says from which minutes, and on which item, the extract is."""
     title = as_clause(account.items[decision.item].title)
     item = {"place": account.places[decision.item], "title": title}
     if source.paper is None:
@@ -126,11 +121,11 @@ def _opening(
 
 
 def _quoted(
-    account: Account, decision: Decision, lines: Sequence[DraftLine]
+    account: Account, decision: Decision, paragraphs: Sequence[DraftParagraph]
 ) -> Iterator[Paragraph]:
-    """Yield the minutes' lines on a decision and its sittings, with a gap mark between runs.
+    """Yield the minutes' paragraphs on a decision and its sittings, with a gap mark between runs.
 
-    The line that lists what else a vote decided is left out: it belongs to other dossiers.
+    The paragraph that lists what else a vote decided is left out: it belongs to other dossiers.
     """
     steps = [happening for happening in account.happenings if decision.vote == happening.vote]
     held = {step.sitting for step in steps if step.name == "VoteOpened"}
@@ -146,13 +141,13 @@ def _quoted(
     keys |= {f"{kind}:{sitting}" for kind in ("sitting", "opened", "quorum") for sitting in held}
     numbered = f"sheet:{decision.vote}:", f"halt:{decision.vote}:"
 
-    def belongs(line: DraftLine) -> bool:
-        is_of_item = line.item == decision.item and not line.key.startswith("list:")
-        return is_of_item or line.key in keys or line.key.startswith(numbered)
+    def belongs(paragraph: DraftParagraph) -> bool:
+        is_of_item = paragraph.item == decision.item and not paragraph.key.startswith("list:")
+        return is_of_item or paragraph.key in keys or paragraph.key.startswith(numbered)
 
-    written = (line for line in lines if line.text)
+    written = (paragraph for paragraph in paragraphs if paragraph.text)
     for place, (quoted, run) in enumerate(groupby(written, belongs)):
         if quoted:
-            yield from (replace(line.paragraph, key="") for line in run)
+            yield from (replace(paragraph.block, key="") for paragraph in run)
         elif place:
             yield GAP

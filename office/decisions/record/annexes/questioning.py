@@ -18,7 +18,6 @@ PROMISES = "number body promise due"
 
 
 def questioning(context: AnnexContext) -> AnnexContents | None:
-    """Return the annex on questions and promises, or None if there are none."""
     export = context.account.export
     submitted = [
         question for question in export.questions if question.stage is not QuestionStage.WITHDRAWN
@@ -53,7 +52,6 @@ def _respondent(context: AnnexContext, question: QuestionRecord) -> str:
 
 
 def _question(context: AnnexContext, question: QuestionRecord) -> TableRow:
-    """Return a question's row: who asked, who is to answer, the matter and its outcome."""
     stage = context.translate(
         f"words.question_stage.{question.stage}", due=format_iso_date(question.due)
     )

@@ -1,9 +1,4 @@
-"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan.
-
-A vote is declared once the chair has announced its result. A named vote records each delegate's
-choice; a mark is that choice, or the reason why there is none. A verifiable vote is a secret one
-with an encrypted ballot box.
-"""
+"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -93,7 +88,6 @@ def box_notes(context: AnnexContext, declared: list[VoteRecord]) -> Iterator[Con
 
 
 def _data(context: AnnexContext, roll_call_votes: list[RollCallVote]) -> Iterator[Spreadsheet]:
-    """Yield the spreadsheets of named votes: by name and by group."""
     if roll_call_votes:
         rows = [row for vote in roll_call_votes for row in _by_name(context, vote)]
         yield context.data(
@@ -125,7 +119,6 @@ def totals_of(context: AnnexContext, vote: VoteRecord) -> TableRow:
 
 
 def _marks(context: AnnexContext, vote: VoteRecord) -> dict[str, Mark]:
-    """Return what each delegate on a vote's roll did, sorted by name."""
     marks = dict.fromkeys((vote.frozen and vote.frozen.roll) or (), Mark.NOT_VOTED)
     marks |= dict.fromkeys(vote.unreached_people, Mark.UNREACHED)
     marks |= {choice.person: Mark(choice.choice.value) for choice in vote.choices or ()}
@@ -133,7 +126,6 @@ def _marks(context: AnnexContext, vote: VoteRecord) -> dict[str, Mark]:
 
 
 def _word(context: AnnexContext, vote: RollCallVote, mark: Mark) -> str:
-    """Return a mark in words."""
     if mark is Mark.UNREACHED:
         (why,) = vote.vote.unreached  # a named vote has no rooms that report
         return context.translate(f"words.unreached.{why}")
@@ -141,7 +133,6 @@ def _word(context: AnnexContext, vote: RollCallVote, mark: Mark) -> str:
 
 
 def _by_name(context: AnnexContext, roll_call_vote: RollCallVote) -> Iterator[TableRow]:
-    """Yield a spreadsheet row for each delegate of a vote."""
     vote = (
         roll_call_vote.number,
         noted_title(context, roll_call_vote.vote),
@@ -159,7 +150,6 @@ def _by_name(context: AnnexContext, roll_call_vote: RollCallVote) -> Iterator[Ta
 def _groups(
     context: AnnexContext, vote: RollCallVote, kinds: tuple[Mark, ...]
 ) -> Iterator[TableRow]:
-    """Yield a row for each delegate group, with its count of each mark."""
     for group, people in context.groups(vote.marks).items():
         counts = Counter(vote.marks[person] for person in people)
         yield (group, *(counts[mark] for mark in kinds))
@@ -189,7 +179,6 @@ def _sections(context: AnnexContext, roll_call_votes: list[RollCallVote]) -> Ite
 
 
 def _names(context: AnnexContext, vote: RollCallVote) -> Iterator[Content]:
-    """Yield a paragraph for each mark, with the names of those who have it."""
     for mark in vote.kinds:
         if names := [
             context.name(person) for person, their_mark in vote.marks.items() if their_mark is mark
@@ -199,7 +188,6 @@ def _names(context: AnnexContext, vote: RollCallVote) -> Iterator[Content]:
 
 
 def _seats(context: AnnexContext, vote: RollCallVote) -> Iterator[Seats]:
-    """Yield a vote's seat plan, if any of its delegates has a seat."""
     people = (context.account.people.get(person) for person in vote.marks)
     marks = {person.seat: vote.marks[person.id] for person in people if person}
     seats = tuple(

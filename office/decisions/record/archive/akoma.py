@@ -1,8 +1,4 @@
-"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments.
-
-An account is a session's verified record, reduced to what its readers may know. A line is a
-paragraph of the minutes.
-"""
+"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -22,7 +18,7 @@ from office.text.official.document import Annex, Block, Official, Paragraph, Sty
 from office.text.official.inline_styles import display_block
 
 if TYPE_CHECKING:
-    from office.decisions.record.drafting import DraftLine
+    from office.decisions.record.drafting.lines import DraftParagraph
 
 NAMESPACE = "http://docs.oasis-open.org/legaldocml/ns/akn/3.0"
 COUNCIL = "#council"
@@ -38,16 +34,14 @@ IF_ANY = ("unissued", *map(str, Unreached))  # the unreached are also counted in
 
 
 class Voting(NamedTuple):
-    """A vote's outcome and counts, for a `voting` element."""
-
     id: str
     passed: bool
     needed: int
     counts: dict[str, int]  # by `COUNTS`, and by `IF_ANY` where they apply
 
 
-def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> bytes:
-    """Return the course of the session as XML, from the lines of its minutes."""
+def debate_xml(account: Account, paragraphs: Sequence[DraftParagraph], language: str) -> bytes:
+    """Return the course of the session as XML, from the paragraphs of its minutes."""
     export = account.export
     opened = next(
         (sitting.opened_at for sitting in export.sittings if sitting.opened_at), export.head.at
@@ -67,7 +61,7 @@ def debate_xml(account: Account, lines: Sequence[DraftLine], language: str) -> b
         href = f"/ontology/person/vn/{place}-{slug(person.name)}"
         add(references, "TLCPerson", eId=f"person_{place}", href=href, showAs=person.name)
     add_preface(debate, export.session.name, export.mark)
-    _sections(add(debate, "debateBody"), account, lines)
+    _sections(add(debate, "debateBody"), account, paragraphs)
     return as_xml(debate)
 
 
@@ -99,7 +93,6 @@ def resolution_xml(official: Official, council: str, day: str, name: str) -> byt
 
 
 def add(parent: Element, tag: str, words: str = "", /, **attributes: str) -> Element:
-    """Append a child element with this text and these attributes, and return it."""
     element = SubElement(parent, tag, attributes)
     element.text = words or None
     return element
@@ -139,7 +132,6 @@ def add_meta(
 
 
 def add_references(meta: Element, council: str) -> Element:
-    """Add and return the `references` element, with the council and the terms for votes."""
     references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
     add(references, "TLCOrganization", eId="council", href=href, showAs=council)
@@ -167,7 +159,6 @@ def _voting(vote: VoteRecord) -> Voting:
 
 
 def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
-    """Add the outcome and counts of each vote to the `meta` element."""
     if not votes:
         return
     votings = add(add(meta, "analysis", source=COUNCIL), "parliamentary")
@@ -180,56 +171,57 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
             add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 
 
-def _sections(body: Element, account: Account, lines: Sequence[DraftLine]) -> None:
-    """Add a section for each heading of the minutes, with its speeches and narrative."""
+def _sections(body: Element, account: Account, paragraphs: Sequence[DraftParagraph]) -> None:
     speeches = {entry.id: entry for entry in account.export.speeches}
-    for number, (heading, draft_lines) in enumerate(_under_headings(lines), 1):
+    for number, (heading, drafted) in enumerate(_under_headings(paragraphs), 1):
         section = add(body, "debateSection", name="section", eId=f"dbsect_{number}")
         if heading:
             add(section, "heading", heading)
-        for speech, some in groupby(draft_lines, lambda line: speeches.get(line.speech)):
+        for speech, some in groupby(drafted, lambda paragraph: speeches.get(paragraph.speech)):
             if speech:
                 _speech(section, account, speech, some)
             else:
                 _narratives(section, some)
-        if not draft_lines:
+        if not drafted:
             add(section, "narrative")  # the schema knows no section of a heading alone
 
 
-def _under_headings(lines: Sequence[DraftLine]) -> list[tuple[str, list[DraftLine]]]:
-    """Group lines under their headings."""
-    results: list[tuple[str, list[DraftLine]]] = [("", [])]
-    for line in lines:
-        if line.style in (Style.PART, Style.HEADING):
-            results.append((line.text, []))
+def _under_headings(paragraphs: Sequence[DraftParagraph]) -> list[tuple[str, list[DraftParagraph]]]:
+    results: list[tuple[str, list[DraftParagraph]]] = [("", [])]
+    for paragraph in paragraphs:
+        if paragraph.style in (Style.PART, Style.HEADING):
+            results.append((paragraph.text, []))
         else:
-            results[-1][1].append(line)
+            results[-1][1].append(paragraph)
     return [entry for entry in results if any(entry)] or results
 
 
-def _narratives(section: Element, lines: Iterable[DraftLine]) -> None:
-    """Add the lines that belong to no speech. That of a vote gets the vote's id."""
-    for line in lines:
-        if isinstance(line.inset, Table):
-            _table(add(section, "other"), line.inset)
+def _narratives(section: Element, paragraphs: Iterable[DraftParagraph]) -> None:
+    """Add the paragraphs that belong to no speech. That of a vote gets the vote's id."""
+    for paragraph in paragraphs:
+        if isinstance(paragraph.inset, Table):
+            _table(add(section, "other"), paragraph.inset)
             continue
-        kind, _, vote = line.key.partition(":")
-        add(section, "narrative", line.text, **({"eId": f"vote_{vote}"} if kind == "vote" else {}))
+        kind, _, vote = paragraph.key.partition(":")
+        add(
+            section,
+            "narrative",
+            paragraph.text,
+            **({"eId": f"vote_{vote}"} if kind == "vote" else {}),
+        )
 
 
 def _speech(
-    section: Element, account: Account, speech: SpeechRecord, lines: Iterable[DraftLine]
+    section: Element, account: Account, speech: SpeechRecord, paragraphs: Iterable[DraftParagraph]
 ) -> None:
-    """Add a speech with its speaker, times and lines."""
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"
     spoken = add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
     add(spoken, "from", account.name_of(speech.person))
-    _blocks(spoken, (line.paragraph for line in lines))
+    _blocks(spoken, (paragraph.block for paragraph in paragraphs))
 
 
 def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) -> None:
-    """Add a resolution's preamble, articles and annexes."""
     root = outline(blocks)
     if root.children and root.blocks:
         _blocks(add(action, "preamble"), root.blocks)
@@ -244,7 +236,6 @@ def _body(action: Element, blocks: Sequence[Block], annexes: Sequence[Annex]) ->
 
 
 def _contents(element: Element, node: Node) -> None:
-    """Add a node's number, heading, blocks and children to its element."""
     if node.number:
         add(element, "num", node.number)
     if node.heading:

@@ -1,8 +1,4 @@
-"""The session's moments in order, worded for the list and display of the archive's page.
-
-A moment is one entry in that list, such as a speech, a vote's opening or its result. An account is
-a session's verified record, reduced to what its readers may know.
-"""
+"""The session's moments in order, worded for the list and display of the archive's page."""
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
@@ -18,9 +14,9 @@ from hub.record.shapes import SittingRecord, SpeechRecord
 from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.decisions.record.account import Account, Happening, to_local_time
 from office.decisions.record.archive.recordings import Spoken
-from office.decisions.record.drafting import DraftLine, Wording
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.drafting.repeats import status_note, with_status
-from office.decisions.record.drafting.votes import unreached_clauses, vote_lines
+from office.decisions.record.drafting.votes import unreached_clauses, vote_paragraphs
 from office.decisions.record.recordings.storage import unrecorded_in
 from office.kit.rendering import format_percent
 from office.sessions.session.paper.verifiable import brief, notice
@@ -69,7 +65,6 @@ class Timeline:
         self.rooms = {room.id: room.name for room in account.export.rooms if room.id != HALL}
 
     def data(self) -> dict[str, object]:
-        """Return the sittings, the items' titles and the moments, for the viewer's script."""
         account, export = self.account, self.account.export
         moments = [
             *filter(None, map(self._happening, account.happenings)),
@@ -135,10 +130,9 @@ class Timeline:
         return replace(shown, notes=(*shown.notes, *box))
 
     def _result(self, vote: VoteRecord, base: Moment) -> Moment:
-        """Add a vote's verdict, counts and notes to a moment."""
         if not (vote.result and vote.tally and vote.frozen):
-            lines = vote_lines(
-                self.account, self.wording, vote, DraftLine(key="", text="", events=())
+            lines = vote_paragraphs(
+                self.account, self.wording, vote, DraftParagraph(key="", text="", events=())
             )
             return replace(base, passed=True, notes=tuple(line.text for line in lines)[1:])
         verdict = self.word("archive.adopted" if vote.result.passed else "archive.rejected")
@@ -158,7 +152,6 @@ class Timeline:
     def _figures(
         self, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord
     ) -> tuple[str, ...]:
-        """Return the notes on how many votes were needed, and who did not vote."""
         got = {
             "count": tally.in_favour,
             "share": format_percent(share(tally.in_favour, frozen.total)),
@@ -170,7 +163,6 @@ class Timeline:
         return needed, " · ".join(filter(None, apart))
 
     def _speech(self, speech: SpeechRecord) -> Moment:
-        """Return the moment for a speech, with its transcript, audio, questions and promises."""
         account, (speech_text, words) = self.account, self.spoken.get(speech.id, (None, []))
         kind = self.word(f"record.speaks_{speech.kind}").capitalize()
         kind = " · ".join(filter(None, (kind, self.rooms.get(speech.room))))
@@ -215,5 +207,4 @@ class Timeline:
 
 
 def _time(moment: str) -> int:
-    """Convert an ISO timestamp to milliseconds."""
     return round(datetime.fromisoformat(moment).timestamp() * 1000)

@@ -1,10 +1,4 @@
-"""Lists the discussions that groups have ended, and words the minutes of each.
-
-During a session, delegates split into groups, each in its own room, to discuss agenda items. A
-paper's subject is the key under which it is stored. An edition is one version of a paper that was
-submitted for signature. An account is a session's verified record, reduced to what its readers may
-know.
-"""
+"""Lists the discussions that groups have ended, and words the minutes of each."""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -41,15 +35,12 @@ WORDING = Wording()
 
 
 class Discussion(NamedTuple):
-    """One group's discussion of one item."""
-
     session: int
     room: Room
     item: Item
 
     @property
     def subject(self) -> str:
-        """The subject under which its minutes are kept."""
         return f"{KIND}:{self.session}:{self.room.id}:{self.item.id}"
 
 
@@ -172,8 +163,12 @@ def _paragraphs(
     speeches = [speech.id for speech in export.speeches if speech.room == room]
     line_keys = {f"{kind}:{speech}" for speech in speeches for kind in ("speech", "said")}
     line_keys |= {f"opinion:{request.id}" for request in export.requests if request.room == room}
-    lines = [line for line in floor.lines(account, WORDING, transcripts) if line.item == item]
-    spoken = [line.text for line in lines if line.key in line_keys]
+    paragraphs = [
+        paragraph
+        for paragraph in floor.lines(account, WORDING, transcripts)
+        if paragraph.item == item
+    ]
+    spoken = [paragraph.text for paragraph in paragraphs if paragraph.key in line_keys]
     yield say("group_minutes.paper_opinions")
     yield from spoken or [say("group_minutes.paper_no_speeches")]
 

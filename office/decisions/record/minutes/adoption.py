@@ -1,8 +1,6 @@
 """Finds what changed after the minutes were adopted or submitted, and tells the secretary.
 
-The council may adopt its minutes by a vote. A happening is an event of the session's journal, and a
-line is a paragraph of the minutes. A correction is a separate paper that changes minutes after they
-are issued.
+The council may adopt its minutes by a vote.
 """
 
 import re
@@ -14,7 +12,8 @@ from hub.meeting.agenda.purposes import MINUTES, plain, says
 from hub.meeting.kinds import ResultStatus
 from hub.meeting.people import Role
 from office.decisions.record.account import Account, Happening, to_local_time
-from office.decisions.record.drafting import DraftLine, Wording, draft
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.access import OPEN
 from office.decisions.record.minutes.queries import Minutes, load_history, submitted_entries
 from office.decisions.record.minutes.rules import Entry
@@ -48,12 +47,16 @@ def _are_own(account: Account, title: str) -> bool:
     return not match or match[1] == session.number or f"{match[0]} " in f"{plain(session.name)} "
 
 
-def later_decisions(connection: Connection, account: Account, language: str) -> list[DraftLine]:
+def later_decisions(
+    connection: Connection, account: Account, language: str
+) -> list[DraftParagraph]:
     """Return the votes, annulments and reopenings that adopted or submitted minutes lack."""
     adopted = adoption(account)
     since = adopted.number if adopted else account.export.head.number
     if papers := load_history(connection, account.session).standing:
-        since = max(max(entry.line.events) for entry in submitted_entries(connection, papers[0].id))
+        since = max(
+            max(entry.paragraph.events) for entry in submitted_entries(connection, papers[0].id)
+        )
     if papers[1:]:  # whoever submitted a correction has seen this list
         seen = (
             happening.number
@@ -64,12 +67,15 @@ def later_decisions(connection: Connection, account: Account, language: str) -> 
     later = (happening for happening in account.happenings if happening.number > since)
     if not any(entry.vote or entry.name == "ItemReopened" for entry in later):
         return []
-    lines = draft(account, Wording(language))
-    return [line for line in lines if line.is_decision and line.events[0] > since]
+    paragraphs = draft(account, Wording(language))
+    return [
+        paragraph
+        for paragraph in paragraphs
+        if paragraph.is_decision and paragraph.events[0] > since
+    ]
 
 
 def _time(happening: Happening) -> float:
-    """Return an event's time in microseconds."""
     return to_local_time(happening.at).timestamp() * 1_000_000
 
 
@@ -82,7 +88,6 @@ def later_edits(account: Account, entries: Iterable[Entry]) -> int:
 
 
 def warnings_of(connection: Connection, minutes: Minutes) -> dict[str, object]:
-    """Return the values of `warnings.html`."""
     return {
         "later_decisions": later_decisions(connection, minutes.account, minutes.language),
         "later_edits": later_edits(minutes.account, minutes.entries),
@@ -91,9 +96,9 @@ def warnings_of(connection: Connection, minutes: Minutes) -> dict[str, object]:
 
 def notify_secretaries(tx: Change, account: Account) -> None:
     """Tell the secretaries of decisions that adopted or submitted minutes lack, once for each."""
-    if not (lines := later_decisions(tx.connection, account, "vi")):
+    if not (paragraphs := later_decisions(tx.connection, account, "vi")):
         return
-    link = f"{OPEN.format(session=account.session)}?line={lines[-1].key}"
+    link = f"{OPEN.format(session=account.session)}?line={paragraphs[-1].key}"
     for person in (entry.id for entry in account.export.people if Role.SECRETARY in entry.roles):
         sent = select(notice.c.id).filter_by(person=person, key=NOTICE, link=link)
         if not tx.connection.scalar(sent):

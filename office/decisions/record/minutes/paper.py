@@ -1,8 +1,4 @@
-"""The minutes and their corrections as official papers.
-
-A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
-(line) of the minutes together with its manual edit, if any. An edit is pending until it is issued.
-"""
+"""The minutes and their corrections as official papers."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -25,12 +21,10 @@ from office.text.official.files import official_pdf, place_of
 
 
 def places_of(minutes: Minutes) -> Places:
-    """Return the people who may sign the minutes, by signature field."""
     return minutes_signers(minutes.account.export, minutes.account.chair, minutes.language)
 
 
 def recipients_in(raw_value: str) -> tuple[str, ...]:
-    """Split typed recipients into tidy names."""
     return tuple(filter(None, map(tidy, split_recipients(raw_value))))
 
 
@@ -46,13 +40,11 @@ def with_term(session: str, term: str, language: str) -> str:
 
 
 def _session_of(minutes: Minutes) -> str:
-    """Return the session's name with its term."""
     session = minutes.account.export.session
     return with_term(session.name, session.term, minutes.language)
 
 
 def title_of(minutes: Minutes) -> str:
-    """Return the title to propose for the paper that is submitted next."""
     t, course = partial(text, minutes.language), minutes.course
     if course.returned and course.returned.subject == course.subject:
         return course.returned.title.removeprefix(f"{t('outgoing.type_minutes')} ")
@@ -71,7 +63,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         title=t("minutes.of_closed", session=session) if minutes.closed else session,
         council=export.session.council,
         place=place_of(export.session.council),
-        blocks=tuple(line.paragraph for line in lines_of(entries)),
+        blocks=tuple(paragraph.block for paragraph in lines_of(entries)),
         signers=choose_signers(places_of(minutes), {}),
         recipients=() if minutes.closed else recipients_in(recipients),
         mark=export.mark,
@@ -82,12 +74,10 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
 
 
 def origin_of(account: Account) -> str:
-    """Return the name by which a DOCX identifies the open minutes, or the closed sittings'."""
     return origin_name(account.export.session.council, f"minutes:{account.session}:{account.part}")
 
 
 def add_page_mark(minutes: Minutes, paper: Official) -> Official:
-    """Mark every page as a draft, or as the minutes of a closed sitting."""
     page_mark = text(
         minutes.language, "minutes.mark_closed" if minutes.closed else "minutes.mark_draft"
     )
@@ -99,8 +89,8 @@ def with_annexes(paper: Official, account: Account, language: str) -> Official:
     annexes = list(annexes_of(account, language))
     if annexes:  # there are none before the first sitting
         code = " ".join(wrap(account.export.head.digest, 8))
-        line = Paragraph(text(language, "minutes.check_code", code=code), Style.BASIS)
-        annexes[-1] = replace(annexes[-1], blocks=(*annexes[-1].blocks, line))
+        paragraph = Paragraph(text(language, "minutes.check_code", code=code), Style.BASIS)
+        annexes[-1] = replace(annexes[-1], blocks=(*annexes[-1].blocks, paragraph))
     return replace(paper, annexes=tuple(annexes))
 
 
@@ -109,7 +99,6 @@ def pdf_with_annexes(paper: Official, account: Account, language: str) -> bytes:
 
 
 def correction_of(minutes: Minutes, paper: Official) -> Official:
-    """Return a paper that names each change to the issued minutes, and its reason."""
     t, first = partial(text, minutes.language), minutes.course.issued[0]
     named = {"number": first.notation, "day": f"{first.day:%d/%m/%Y}", "session": paper.title}
     blocks = (
@@ -121,18 +110,19 @@ def correction_of(minutes: Minutes, paper: Official) -> Official:
 
 
 def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
-    """Yield the paragraphs that state each pending edit: where, what and why."""
     t, count, heading, before = partial(text, minutes.language), 0, "", ""
     for entry in minutes.entries:
-        if entry.line.style is not Style.BODY and entry.source:
+        if entry.paragraph.style is not Style.BODY and entry.source:
             heading = entry.source
         if entry.hand and entry.pending:
             count += 1
-            how = "inserted" if not entry.source else "changed" if entry.line.text else "deleted"
-            words = {"was": entry.source, "now": entry.line.text, "before": before}
+            how = (
+                "inserted" if not entry.source else "changed" if entry.paragraph.text else "deleted"
+            )
+            words = {"was": entry.source, "now": entry.paragraph.text, "before": before}
             yield Paragraph(t("minutes.correction_at", count=count, at=heading), Style.HEADING)
             yield Paragraph(t(f"minutes.correction_{how}", **words))
-            if entry.line.inset or entry.line.runs:
-                yield replace(entry.line.paragraph, key="")
+            if entry.paragraph.inset or entry.paragraph.runs:
+                yield replace(entry.paragraph.block, key="")
             yield Paragraph(t("minutes.correction_reason", reason=entry.hand.reason))
-        before = entry.line.text or before
+        before = entry.paragraph.text or before

@@ -1,10 +1,4 @@
-"""Reads the minutes as they stand: drafted, submitted, issued or being corrected.
-
-A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
-(line) of the minutes together with its manual edit, if any. A layer is the set of edits that go
-into one paper: the open minutes, the closed sittings' minutes, or one correction. A paper's subject
-is the key of what it is about, such as `minutes:3`.
-"""
+"""Reads the minutes as they stand: drafted, submitted, issued or being corrected."""
 
 import msgspec
 from msgspec import Struct
@@ -14,7 +8,8 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
 from office.decisions.record.account import Account, Part
-from office.decisions.record.drafting import Wording, draft
+from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.minutes import draft
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.rules import (
     Entry,
@@ -41,8 +36,6 @@ class MinutesSettings(Struct, frozen=True):
 
 
 class MinutesPaper(OutgoingPaper, frozen=True):
-    """A submitted paper of the minutes: the minutes themselves, or a correction."""
-
     withheld: bool  # nobody may see its files, because they name a state secret
 
 
@@ -87,7 +80,6 @@ class PaperHistory(Struct, frozen=True):
 
     @property
     def subject(self) -> str:
-        """The subject of the paper that is submitted next."""
         return f"minutes:{self.session}" + (f":{self.layer}" if self.correction else "")
 
     @property
@@ -112,12 +104,11 @@ class Minutes(Struct, frozen=True):
 
     @property
     def valid(self) -> list[Entry]:
-        """The lines that are in effect. A correction counts only once it is issued."""
+        """The paragraphs that are in effect. A correction counts only once it is issued."""
         return self.base if self.course.issued else self.entries
 
 
 def load_history(connection: Connection, session: int) -> PaperHistory:
-    """Load every paper that was submitted of a session's minutes."""
     subject = outgoing.c.subject
     of_minutes = (subject == f"minutes:{session}") | subject.startswith(f"minutes:{session}:")
     query = select(outgoing, IS_WITHHELD.label("withheld")).join_from(outgoing, editions)
@@ -126,9 +117,9 @@ def load_history(connection: Connection, session: int) -> PaperHistory:
 
 
 def minutes_of(connection: Connection, account: Account, language: str) -> Minutes:
-    """Load the minutes: the issued or drafted lines, with the pending edits applied.
+    """Load the minutes: the issued or drafted paragraphs, with the pending edits applied.
 
-    No line states a personal reason, whatever was stored.
+    No paragraph states a personal reason, whatever was stored.
     """
     closed = account.part is Part.WHOLE
     course = PaperHistory(account.session) if closed else load_history(connection, account.session)
@@ -150,30 +141,29 @@ def minutes_of(connection: Connection, account: Account, language: str) -> Minut
 
 
 def has_edition(connection: Connection, paper: int) -> bool:
-    """Return whether a paper's lines are stored, which they are if it was drafted here."""
+    """Return whether a paper's paragraphs are stored, which they are if it was drafted here."""
     return connection.scalar(select(editions.c.paper).filter_by(paper=paper)) is not None
 
 
 def submitted_entries(connection: Connection, paper: int) -> list[Entry]:
-    """Return the lines of a paper as they were submitted."""
     kept = connection.scalar(select(editions.c.entries).filter_by(paper=paper))
     return msgspec.convert(kept, list[Entry])
 
 
 def _drafted(connection: Connection, account: Account, language: str) -> list[Entry]:
-    """Return the lines as the journal and the transcripts give them, without any edit."""
-    lines = draft(
+    """Return the paragraphs as the journal and the transcripts give them, without any edit."""
+    paragraphs = draft(
         account, wording_of(connection, language), speech_texts(connection, account.session)
     )
     if account.part is Part.WHOLE:
-        lines = list(of_closed_sittings(account, lines))
-    return [Entry(line, line.text) for line in lines]
+        paragraphs = list(of_closed_sittings(account, paragraphs))
+    return [Entry(paragraph, paragraph.text) for paragraph in paragraphs]
 
 
 def _load_edits(connection: Connection, account: Account, layer: str) -> list[ManualEdit]:
     """Return a layer's manual edits, the oldest first, except those on secret items.
 
-    A line that was inserted below one that was taken back moves up.
+    A paragraph that was inserted below one that was taken back moves up.
     """
     query = select(edits).filter_by(session=account.session, layer=layer).order_by(edits.c.id)
     manual_edits, gone = [], dict[str, str]()
@@ -189,7 +179,6 @@ def _load_edits(connection: Connection, account: Account, layer: str) -> list[Ma
 
 
 def wording_of(connection: Connection, language: str) -> Wording:
-    """Return the wording of the minutes, with the text blocks that the office has changed."""
     query = select(blocks.c.name, blocks.c.text).filter_by(language=language)
     return Wording(language, {row.name: row.text for row in connection.execute(query)})
 

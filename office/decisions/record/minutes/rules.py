@@ -1,8 +1,7 @@
-"""Applies manual edits to the drafted lines, and finds those that somebody should look at.
+"""Applies manual edits to the drafted paragraphs, and finds those that somebody should look at.
 
-A line is one paragraph of the minutes, drafted from the session's journal. Its figures are the
-counts that it takes from there, and its verdict says whether a vote passed; edits must change
-neither.
+Edits must change neither the counts that a paragraph takes from the journal, nor its verdict on
+whether a vote passed.
 """
 
 import re
@@ -11,12 +10,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum, auto
 
-from msgspec import Struct
+from msgspec import Struct, field
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from office.decisions.record.account import Account
-from office.decisions.record.drafting import DraftLine
+from office.decisions.record.drafting.lines import DraftParagraph
 from office.decisions.record.personal_reasons import Reasons, without_reasons
 from office.kit.fingerprints import fingerprint_of
 from office.papers.paperwork.rewording import keeps_counts
@@ -42,7 +41,7 @@ class Finding(StrEnum):
 
 
 class ManualEdit(Struct, frozen=True, kw_only=True):
-    """A line as somebody changed, inserted or deleted it. `original` is the text they saw."""
+    """A paragraph as somebody changed, inserted or deleted it. `original` is the text they saw."""
 
     key: str
     after: str
@@ -60,22 +59,22 @@ class ManualEdit(Struct, frozen=True, kw_only=True):
 
 
 class Entry(Struct, frozen=True):
-    """A line as it reads now; without text if it is deleted.
+    """A paragraph as it reads now; without text if it is deleted.
 
     `hand` is its manual edit, if any, and `source` its text without that edit.
     """
 
-    line: DraftLine
+    paragraph: DraftParagraph = field(name="line")
     source: str
     hand: ManualEdit | None = None
     settled: bool = False  # the edit is part of a paper that is issued
-    counted: DraftLine | None = None  # the journal's own figures or item heading, if edited
+    counted: DraftParagraph | None = None  # the journal's own figures or item heading, if edited
     finding: Finding | None = None  # of a pending edit
 
     @property
     def differs(self) -> bool:
         """Whether its figures or its verdict are not the journal's."""
-        return self.counted is not None and changes_counts(self, self.line.text)
+        return self.counted is not None and changes_counts(self, self.paragraph.text)
 
     @property
     def pending(self) -> bool:
@@ -91,7 +90,7 @@ class Entry(Struct, frozen=True):
     def warning(self) -> str:
         """Why somebody should look at its edit, as the end of a catalogue key; else empty.
 
-        "moved": the drafted text has changed since the edit. "lost": the drafted line is gone.
+        "moved": the drafted text has changed since the edit. "lost": the drafted paragraph is gone.
         "figures": the edit contradicts the journal. "uncompared": it may do so.
         """
         if self.hand is None or self.settled:
@@ -104,13 +103,13 @@ class Entry(Struct, frozen=True):
 
     @property
     def seen(self) -> str:
-        """The fingerprint that a form carries, to notice that the line has changed meanwhile."""
-        return fingerprint_line(self.line.paragraph)
+        """The fingerprint that a form carries, to notice a change meanwhile."""
+        return fingerprint_paragraph(self.paragraph.block)
 
 
 def changes_counts(entry: Entry, words: str) -> bool:
-    """Return whether new words for a line would change its counts, verdict or people."""
-    counted = entry.counted or entry.line
+    """Return whether new words for a paragraph would change its counts, verdict or people."""
+    counted = entry.counted or entry.paragraph
     if not counted.figures:
         return False
     has_verdict = all(verdict in words for verdict in counted.bold)
@@ -118,7 +117,6 @@ def changes_counts(entry: Entry, words: str) -> bool:
 
 
 def tidy(raw_value: str) -> str:
-    """Return typed or pasted text as one clean paragraph."""
     return SPACES.sub(" ", unicodedata.normalize("NFC", UNWRITABLE.sub("", raw_value))).strip()
 
 
@@ -133,7 +131,7 @@ def normalize_paragraph(paragraph: Paragraph) -> Paragraph:
     )
 
 
-def fingerprint_line(paragraph: Paragraph) -> str:
+def fingerprint_paragraph(paragraph: Paragraph) -> str:
     """Return the fingerprint of a normalized paragraph.
 
     A paragraph without formatted runs, a table or a picture is hashed in the older shape, so that
@@ -150,66 +148,69 @@ def fingerprint_line(paragraph: Paragraph) -> str:
     return fingerprint_of(normalized if normalized.runs or normalized.inset else first)
 
 
-def lines_of(entries: Iterable[Entry]) -> list[DraftLine]:
-    """Return the lines that are not deleted."""
-    return [entry.line for entry in entries if entry.line.text]
+def lines_of(entries: Iterable[Entry]) -> list[DraftParagraph]:
+    return [entry.paragraph for entry in entries if entry.paragraph.text]
 
 
 def fingerprint_minutes(entries: Iterable[Entry]) -> str:
-    """Return the fingerprint of all lines, which is what the secretary approves.
+    """Return the fingerprint of all paragraphs, which is what the secretary approves.
 
-    The journal's line is left out: its count grows with events that change no other line.
+    The journal's paragraph is left out: its count grows with events that change no other paragraph.
     """
-    return fingerprint_of([line.paragraph for line in lines_of(entries) if line.key != "journal"])
+    return fingerprint_of(
+        [paragraph.block for paragraph in lines_of(entries) if paragraph.key != "journal"]
+    )
 
 
 def apply_edits(base: Sequence[Entry], edits: Sequence[ManualEdit]) -> list[Entry]:
-    """Return the lines with these edits, which come oldest first. No edit is dropped."""
+    """Return the paragraphs with these edits, which come oldest first. No edit is dropped."""
     by_key, known = (
         {manual_edit.key: manual_edit for manual_edit in edits},
-        {entry.line.key for entry in base},
+        {entry.paragraph.key for entry in base},
     )
     below: dict[str, list[Entry]] = defaultdict(list)
     for edit in (manual_edit for manual_edit in edits if manual_edit.key not in known):
-        line = DraftLine(key=edit.key, text="", events=(edit.event,), item=edit.item)
+        paragraph = DraftParagraph(key=edit.key, text="", events=(edit.event,), item=edit.item)
         anchor = edit.after if edit.after in known else _nearest(base, edit)
-        below[anchor].append(_changed(Entry(line, ""), edit))
+        below[anchor].append(_changed(Entry(paragraph, ""), edit))
         known.add(edit.key)
-    waiting = [_changed(entry, by_key.get(entry.line.key)) for entry in reversed(base)]
+    waiting = [_changed(entry, by_key.get(entry.paragraph.key)) for entry in reversed(base)]
     entries = []
     while waiting:
         entries.append(waiting.pop())
-        waiting += below[entries[-1].line.key]  # the newest stands right below its line
-    return [entry for entry in entries if entry.line.text or entry.source]
+        waiting += below[entries[-1].paragraph.key]  # the newest stands right below its paragraph
+    return [entry for entry in entries if entry.paragraph.text or entry.source]
 
 
 def _nearest(base: Sequence[Entry], edit: ManualEdit) -> str:
-    """Return the key of the line after which to put an edit whose own line is gone."""
-    lines = [entry.line for entry in base]
-    earlier = [line for line in lines if line.events[0] <= edit.event]
-    return (
-        [draft_line for draft_line in earlier if draft_line.item == edit.item] or earlier or lines
-    )[-1].key
+    """Return the key of the paragraph after which to put an edit whose own paragraph is gone."""
+    paragraphs = [entry.paragraph for entry in base]
+    earlier = [paragraph for paragraph in paragraphs if paragraph.events[0] <= edit.event]
+    of_item = [paragraph for paragraph in earlier if paragraph.item == edit.item]
+    return (of_item or earlier or paragraphs)[-1].key
 
 
 def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
-    """Return an entry with an edit applied, if there is one."""
     if edit is None:
         return entry
-    was = entry.line
-    line = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
-    line = replace(line, runs=edit.runs, inset=edit.inset)
+    was = entry.paragraph
+    paragraph = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
+    paragraph = replace(paragraph, runs=edit.runs, inset=edit.inset)
     is_fixed = was.figures or was.key.startswith("item:")
     drafted = replace(was, text=entry.source) if is_fixed else None
-    return Entry(line, was.text, edit, counted=entry.counted or drafted)
+    return Entry(paragraph, was.text, edit, counted=entry.counted or drafted)
 
 
 def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
-    """Return the lines without these reasons. One that held any loses its formatting."""
+    """Return the paragraphs without these reasons. One that held any loses its formatting."""
 
-    def line_without(line: DraftLine) -> DraftLine:
-        words = without_reasons(line.text, reasons)
-        return line if words == line.text else replace(line, text=words, runs=(), inset=None)
+    def without_them(paragraph: DraftParagraph) -> DraftParagraph:
+        words = without_reasons(paragraph.text, reasons)
+        return (
+            paragraph
+            if words == paragraph.text
+            else replace(paragraph, text=words, runs=(), inset=None)
+        )
 
     def edit_without(edit: ManualEdit) -> ManualEdit:
         was, now = (without_reasons(words, reasons) for words in (edit.original, edit.text))
@@ -218,26 +219,27 @@ def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
     return [
         replace(
             entry,
-            line=line_without(entry.line),
+            paragraph=without_them(entry.paragraph),
             source=without_reasons(entry.source, reasons),
             hand=entry.hand and edit_without(entry.hand),
-            counted=entry.counted and line_without(entry.counted),
+            counted=entry.counted and without_them(entry.counted),
         )
         for entry in entries
     ]
 
 
-def of_closed_sittings(account: Account, lines: Iterable[DraftLine]) -> Iterator[DraftLine]:
-    """Yield the lines, except those of sittings that were open throughout."""
+def of_closed_sittings(
+    account: Account, paragraphs: Iterable[DraftParagraph]
+) -> Iterator[DraftParagraph]:
+    """Yield the paragraphs, except those of sittings that were open throughout."""
     wanted = {f"sitting:{sitting.id}": bool(sitting.private) for sitting in account.export.sittings}
     wanted["part:end"] = keep = True
-    for line in lines:
-        if keep := wanted.get(line.key, keep):
-            yield line
+    for paragraph in paragraphs:
+        if keep := wanted.get(paragraph.key, keep):
+            yield paragraph
 
 
 def is_over(account: Account) -> bool:
-    """Return whether the last sitting is closed."""
     sittings = account.export.sittings
     closed = [sitting.stage is Stage.CLOSED for sitting in sittings]
     return any(closed) and (all(closed) or account.export.session.stage is Stage.CLOSED)

@@ -1,7 +1,6 @@
 """The office's settings for minutes: its text blocks, its usual recipients and its deadline.
 
-A text block is a standard sentence of the minutes, which the office may reword. A slot is a
-placeholder in it, stored as `{name}` and shown as words in square brackets.
+A slot is a placeholder in a text block, stored as `{name}` and shown as words in square brackets.
 """
 
 from typing import NamedTuple
@@ -30,7 +29,7 @@ from office.text.official.placeholders import BRACKETS
 
 PATH = "/office/minutes"
 BLOCK_LETTERS = 1000
-# Without these a line would no longer say what the journal says.
+# Without these a paragraph would no longer say what the journal says.
 NEEDED = frozenset({"count", "counts", "verdict", "present", "total", "words", "names", "who"})
 
 
@@ -40,8 +39,6 @@ class CustomsForm(Form):
 
 
 class Block(NamedTuple):
-    """A text block as people read it, with its placeholders in words."""
-
     name: str
     original: str
     text: str
@@ -49,7 +46,6 @@ class Block(NamedTuple):
 
 
 def slots_of(name: str, original: str) -> list[str]:
-    """Return the names of the placeholders that a text block may use."""
     more = ["presenter", "title"] if name.startswith("kind_") else []
     if name == "journal":
         more = ["digest"]
@@ -62,7 +58,6 @@ def spelled(language: str, stored: str) -> str:
 
 
 def _slot(language: str, name: str) -> str:
-    """Return a placeholder as people read and type it, in square brackets."""
     return f"[{text(language, f'minutes.slot_{name}')}]"
 
 
@@ -99,7 +94,6 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
 def index(
     request: PageRequest, form: CustomsForm | None = None, refusal: UserError | None = None
 ) -> Response:
-    """Show the text blocks, the usual recipients and the deadline."""
     language = request.site.auth.settings.language
     wording, usual = wording_of(request.db, language), load_settings(request.db, language)
     shown_blocks = [
@@ -122,7 +116,6 @@ def index(
 
 
 def save(request: PageRequest) -> Response:
-    """Save one text block if the form names one, and otherwise the deadline and recipients."""
     if "block" not in request.form:
         return _save_customs(request)
     try:
@@ -152,7 +145,6 @@ def _save_block(tx: Change, request: PageRequest, name: str) -> None:
 
 
 def _save_customs(request: PageRequest) -> Response:
-    """Save the deadline and the usual recipients."""
     with change(request.site.office, request.acting_user, request.now) as tx:
         usual = load_settings(tx.connection, request.site.auth.settings.language)
         form = CustomsForm(request.user.language, request.form, asdict(usual))

@@ -1,9 +1,4 @@
-"""The minutes beside the journal, and the changing of one line.
-
-A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
-The journal is the session's log of events. A layer names the paper that edits go into: the minutes,
-or a correction of issued minutes.
-"""
+"""The minutes beside the journal, and the changing of one paragraph."""
 
 from pathlib import Path
 from typing import NamedTuple
@@ -54,8 +49,7 @@ class Clip(NamedTuple):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show the minutes. The page's script asks for the side panel alone for another line."""
-    # First, so that it is never ahead of the lines.
+    # First, so that it is never ahead of the paragraphs.
     progress = _progress(request, get_session(request).number)
     context = get_context(request)
     # Before the papers, which the jobs add.
@@ -65,7 +59,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         request.form.get("line") or request.query.get("line", ""),
     )
     changed = [entry for entry in minutes.entries if entry.hand]
-    entries = (entry for entry in minutes.entries if entry.line.key == key)
+    entries = (entry for entry in minutes.entries if entry.paragraph.key == key)
     chosen = next(entries, minutes.entries[0])
     values = {
         "held": context.held,
@@ -87,23 +81,23 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _side(request: PageRequest, context: MinutesContext, chosen: Entry) -> dict[str, object]:
-    """Return the values of the side panel for the chosen line."""
     return {
         "chosen": chosen,
-        "journal": margin_notes.journal_of(context.account, chosen.line, request.user.language),
-        "clip": _clip(request, context, chosen.line.speech),
+        "journal": margin_notes.journal_of(
+            context.account, chosen.paragraph, request.user.language
+        ),
+        "clip": _clip(request, context, chosen.paragraph.speech),
     }
 
 
 def _page_values(
     request: PageRequest, context: MinutesContext, minutes: Minutes
 ) -> dict[str, object]:
-    """Return the values for the rest of the page: warnings, approval and issuing."""
     warnings = warnings_of(request.db, minutes)
     standing = [] if context.closed else minutes.course.standing
     return {
         **warnings,
-        "pieces": margin_notes.pieces,
+        "tagged_runs": margin_notes.tagged_runs,
         "over": is_over(context.account),
         "approval": approval_context(request, context, minutes),
         "issuing": load_issuing(request, standing[-1].id) if standing else None,
@@ -114,7 +108,6 @@ def _page_values(
 
 
 def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
-    """Return the unfinished jobs of the submission that led to this page."""
     if "job" not in request.query:
         return []
     minutes_jobs = recent_jobs(request.db, request, [SUBMIT], session=session)[:1]
@@ -125,7 +118,6 @@ def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
 
 
 def submit(request: PageRequest) -> Response:
-    """Queue the submission, and return to the minutes, which show its progress."""
     context = get_context(request)
     try:
         return request.redirect(f"{context.path}?job={queue(request, context)}")
@@ -142,7 +134,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def save(request: PageRequest) -> Response:
-    """Change, insert, delete or restore one line."""
     context, key = get_context(request), request.form.get("line", "")
     try:
         if not context.may_write:
@@ -163,7 +154,6 @@ def save(request: PageRequest) -> Response:
 
 
 def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
-    """Return the edit that the form asks for."""
     action, raw_value = request.form.get("act"), request.form.get("text", "")
     if action != "delete" and not raw_value.strip():
         raise UserError("minutes.text_needed")
@@ -173,7 +163,9 @@ def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
             Paragraph(raw_value),
             after=key,
         )
-    was = next((entry.line.paragraph for entry in minutes.entries if entry.line.key == key), None)
+    was = next(
+        (entry.paragraph.block for entry in minutes.entries if entry.paragraph.key == key), None
+    )
     if was and was.inset:  # a table or picture is changed in Word
         raw_value = was.text
     wanted = replace(was or Paragraph(""), text="" if action == "delete" else raw_value)
@@ -190,7 +182,6 @@ def progress(request: PageRequest) -> Response:
 
 
 def _progress(request: PageRequest, session: int) -> str:
-    """Return a fingerprint of the journal's head, the edits and the papers' states."""
     course = load_history(request.db, session)
     layer = Part.WHOLE if part_asked(request) is Part.WHOLE else course.layer
     query = select(func.max(edits.c.at), func.count()).select_from(edits)
@@ -200,7 +191,6 @@ def _progress(request: PageRequest, session: int) -> str:
 
 
 def clip(request: PageRequest) -> Response:
-    """Send the audio of a speech."""
     if sound := _clip(request, get_context(request), request.path["speech"]):
         return download(request, sound.file, sound.file.name, inline=True, media_type="audio/mpeg")
     raise NotFound

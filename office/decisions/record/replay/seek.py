@@ -1,7 +1,4 @@
-"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it.
-
-An `hour` is a wall-clock time in microseconds since 1970.
-"""
+"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it."""
 
 from contextlib import suppress
 from datetime import date
@@ -33,7 +30,7 @@ def moment_on(replay: ReplayedJournal, query: ReplayQuery) -> Moment:
         by_hour=replay.number_at(_end_of_second(hour)) == number,
         room=room,
         picture=picture_of(visibility, then, query, at),
-        lines=timeline.lines(number),
+        rows=timeline.rows(number),
         steps=timeline.steps(number),
         scrubber=timeline.scrubber(hour),
     )

@@ -1,10 +1,4 @@
-"""What a page asks about the past, and the answer.
-
-An `hour` is a wall-clock time in microseconds since 1970.
-
-The desk is the chair's console. The scrubber is the time bar below the replayed screen. Frames are
-the messages that a live screen receives.
-"""
+"""What a page asks about the past, and the answer."""
 
 from enum import StrEnum, auto
 
@@ -102,6 +96,6 @@ class Moment(Struct, frozen=True, kw_only=True):
     by_hour: bool
     room: str
     picture: ScreenSnapshot
-    lines: tuple[EventRow, ...]
+    rows: tuple[EventRow, ...]
     steps: dict[str, int]  # where each key leads; 0 is nowhere
     scrubber: Scrubber

@@ -1,7 +1,7 @@
 """The page on which a past moment is looked at, and the part of it that changes with each step.
 
-The visitor is the user of this page. Only one who is `at_desk` may see the chair's console and the
-tablets; anybody else sees the hall display.
+Only one who is `at_desk` may see the chair's console and the tablets; anybody else sees the hall
+display.
 """
 
 from typing import Any
@@ -58,7 +58,6 @@ def index(request: PageRequest) -> Response:
 
 
 def step(request: PageRequest) -> Response:
-    """Answer the page's script with what differs from moment to moment."""
     context = get_session(request)
     query = _read_query(request, context)
     values = _values(request, context, query, moment_for(request, context.number, query))
@@ -81,7 +80,6 @@ def _visitor(request: PageRequest, context: SessionContext) -> Visitor:
 
 
 def _read_query(request: PageRequest, context: SessionContext) -> ReplayQuery:
-    """Return the screen and moment that the address asks for."""
     parameters, meeting = request.query, context.meeting
     secret = select(paper_items.c.item).filter_by(session=context.number)
     items = frozenset(request.db.scalars(secret))
@@ -106,7 +104,6 @@ def _unless_typed(request: PageRequest, context: SessionContext) -> int | None:
 
 
 def _event_before(request: PageRequest, context: SessionContext) -> int | None:
-    """Return the event at which the form was sent."""
     return min(parse_id(request.query.get("from", "")), context.meeting.number) or None
 
 
@@ -117,7 +114,6 @@ def _delegates(context: SessionContext) -> list[Person]:
 def _values(
     request: PageRequest, context: SessionContext, query: ReplayQuery, moment: Moment
 ) -> dict[str, Any]:
-    """Return the template values that the page and each of its steps share."""
     presented = moment.picture.presented
     return {
         "held": context,

@@ -1,7 +1,6 @@
 """Loads the resolutions that a page is about, after checking the user's rights in the session.
 
-A resolution is identified by its agenda item. It is submitted when it is sent for signature, and is
-locked from then on. It is `closed` if it rests on a closed sitting.
+A resolution is `closed` if it rests on a closed sitting.
 """
 
 from collections.abc import Collection
@@ -48,7 +47,6 @@ class ResolutionsContext(Struct, frozen=True):
         return bool(self.held.roles & WRITERS)
 
     def requested(self, request: PageRequest) -> VotedResolution:
-        """Return the resolution that the address names."""
         return _find_requested(request, self.resolutions)
 
     def queue_ready(

@@ -1,9 +1,4 @@
-"""The draft resolutions that a session has voted on, and what their texts must reflect.
-
-A matter is one such thing: an amendment, an issue that was voted on separately, or a check for the
-secretary. An account is a session's verified record, reduced to what its readers may know. A
-dossier is the set of documents for an agenda item.
-"""
+"""The draft resolutions that a session has voted on, and what their texts must reflect."""
 
 import re
 from collections.abc import Iterator
@@ -29,8 +24,6 @@ _NORMATIVE = re.compile(
 
 
 class DraftDecision(Struct, frozen=True, kw_only=True):
-    """The valid result of the vote on one draft resolution."""
-
     item: str
     vote: str
     passed: bool
@@ -69,7 +62,6 @@ class DraftDecision(Struct, frozen=True, kw_only=True):
 
 
 def draft_decisions(account: Account) -> list[DraftDecision]:
-    """Return the decisions on a session's draft resolutions, in agenda order."""
     standing = {decision.item: decision for decision in account.decisions}
     decisions = []
     for item in (entry for entry in account.export.agenda if entry.id in standing):

@@ -1,9 +1,6 @@
 """Loads which act changes which. `office.decisions.record.life.force` says what follows from that.
 
-An act is a legal document. A relation is what one legal act does to another, such as amending or
-repealing it. It is either recorded with a session's resolution, or a link: a row of `links` that
-was typed or read from an imported text. A proposed relation awaits a clerk's confirmation. An
-absent act is cited, but is not in the register.
+A relation is either recorded with a session's resolution, or a row of `links`.
 """
 
 import re
@@ -147,7 +144,6 @@ class Effects:
         return [relation for relation in found if not relation.proposed]
 
     def dates_of(self, key: str) -> list[Relation]:
-        """Return the dates that an act gives its own parts."""
         return self.history.dates.get(key, [])
 
     def state(self, act: IssuedResolution, day: date) -> str:

@@ -1,11 +1,6 @@
 """Keeps the stored resolutions in step with the journal.
 
 It reads each adopted draft once, and returns a paper whose vote is no longer valid.
-
-The journal is the session's log of events. An account is a session's verified record, reduced to
-what its readers may know. The open part of the record leaves out what happened behind closed doors;
-the whole part includes it. A resolution's `basis` is a fingerprint of the votes that adopt it, and
-empty if none does. `submitted_on` is the basis that it had when it was sent for signature.
 """
 
 from datetime import timedelta
@@ -35,6 +30,7 @@ from office.decisions.record.resolutions.store import (
     HUB,
     UNREAD,
     ResolutionWithText,
+    TextColumns,
     find_resolution,
     get_or_create_resolution,
     lacks_details,
@@ -43,6 +39,7 @@ from office.decisions.record.resolutions.store import (
     store_text,
 )
 from office.decisions.record.resolutions.tables import resolutions, watched
+from office.decisions.record.resolutions.text.final_text import Edit
 from office.decisions.record.resolutions.voted_draft import (
     lacks_voted,
     read_voted,
@@ -79,7 +76,6 @@ def follow_soon(connection: Connection, session: int) -> None:
 
 
 def is_followed(connection: Connection, session: int) -> bool:
-    """Return whether a job that updates or reads a session's resolutions is queued or running."""
     active = jobs.c.kind.in_((FOLLOW.name, READ.name)) & jobs.c.state.in_(ACTIVE)
     query = select(jobs.c.id).where(active, jobs.c.args["session"].as_integer() == session)
     return connection.scalar(query.limit(1)) is not None
@@ -114,7 +110,6 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
 
 
 def _both_parts(office: Engine, settings: Settings, account: Account) -> tuple[Account, Account]:
-    """Return the whole account and the open one."""
     whole, open_account = (
         account_in(settings, office, account.session, part)
         if account.has_closed_part and account.part is not part
@@ -185,16 +180,19 @@ def _store_decision(
         store_text(tx.connection, row.id, chosen=None)
     version, issued_at = (versions[-1].id, versions[-1].issued_at) if versions else (None, None)
     if version != row.version:
-        unread = {
-            "draft": [],
-            "doubts": ["drafts"] if versions[1:] else [],
-            "reading": bool(versions),
-        }
-        store_text(tx.connection, row.id, title=decided.title, details=None)
         # Points were settled for the old text, so they must be settled again.
         edits = [edit | {"matter": ""} for edit in row.edits if edit["key"]]
         store_text(
-            tx.connection, row.id, version=version, issued_at=issued_at, edits=edits, **unread
+            tx.connection,
+            row.id,
+            title=decided.title,
+            details=None,
+            version=version,
+            issued_at=issued_at,
+            edits=edits,
+            draft=[],
+            doubts=["drafts"] if versions[1:] else [],
+            reading=bool(versions),
         )
     if composed and not versions:
         store_composed(tx.connection, row.id, composed)
@@ -254,10 +252,11 @@ def _has_voted(connection: Connection, session: int, after: int) -> bool:
 
 
 def choose_version(
-    connection: Connection, row: ResolutionWithText, version: int, chosen: object
+    connection: Connection, row: ResolutionWithText, version: int, chosen: Edit
 ) -> None:
     """Replace a resolution's draft with another version, which the job will then read."""
-    store_text(connection, row.id, **UNREAD | {"reading": True, "version": version}, chosen=chosen)
+    columns: TextColumns = {**UNREAD, "reading": True, "version": version, "chosen": chosen}
+    store_text(connection, row.id, **columns)
 
 
 def _follow(job: Job[SessionArgs]) -> None:

@@ -1,8 +1,4 @@
-"""The tables of resolutions. Decisions are logged; texts are not, so that they can be erased.
-
-A resolution's draft is read from a version (an uploaded file) of a document. A relation says that
-it amends, replaces or annuls another. A normative resolution lays down general rules.
-"""
+"""The tables of resolutions. Decisions are logged; texts are not, so that they can be erased."""
 
 from datetime import date
 
@@ -78,8 +74,8 @@ texts = Table(
     Column("chosen", JSON(none_as_null=True)),  # an `Edit`, if somebody chose or typed the draft
     Column("reading", Boolean, nullable=False, default=False),
     Column("issued_at", BigInteger),  # when the delegates got this very draft
-    Column("draft", JSON, nullable=False, default=[]),  # of `Piece`
-    Column("doubts", JSON, nullable=False, default=[]),
+    Column("draft", JSON, nullable=False, default=[]),  # of `Fragment`
+    Column("doubts", JSON, nullable=False, default=[]),  # why a person should check the draft
     Column("edits", JSON, nullable=False, default=[]),  # of `Edit`
     Column("locked", JSON(none_as_null=True)),  # the `Official` that was submitted
     Column("notation", Text, nullable=False, default=""),  # for the search, once it is issued

@@ -1,8 +1,4 @@
-"""The pages of resolutions: the list, one beside its amendments, its changes and its files.
-
-A resolution has fallen if it was submitted for signature, but no valid vote adopts it any more. It
-is `closed` if it rests on a closed sitting.
-"""
+"""The pages of resolutions: the list, one beside its amendments, its changes and its files."""
 
 from functools import partial
 
@@ -54,7 +50,6 @@ LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which
 
 
 def show_list(request: PageRequest) -> Response:
-    """Show a session's resolutions."""
     context = visit(request)
     jobs = recent_jobs(request.db, request, [SUBMIT], session=context.held.number)
     values = {"found": context, "jobs": jobs, "here_path": list_path(context.held.number)}
@@ -62,7 +57,6 @@ def show_list(request: PageRequest) -> Response:
 
 
 def submit_ready(request: PageRequest) -> Response:
-    """Queue the submission of the ticked resolutions."""
     context = visit(request)
     with write(request.site.office) as connection:
         context.queue_ready(connection, request, request.form_lists.get("item", ()))
@@ -85,7 +79,6 @@ def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
-    """Show one resolution beside its amendments and details."""
     context = visit(request)
     if any(row.item == request.path["item"] for row in context.fallen):
         return request.redirect(list_path(context.held.number))
@@ -115,7 +108,6 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str, object]:
-    """Return the values of the side panel: source, recipients, relations and annexes."""
     if resolution.row is None:
         return {"version": None, "from_pages": False, "unlisted": []}
     version = sources.version_of(request.db, resolution.row.version)
@@ -134,23 +126,24 @@ def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str,
 
 def _changed_words(resolution: VotedResolution) -> dict[str, list[tuple[str, bool]]]:
     """Return the paragraphs that differ from the draft, cut into old words and new."""
-    was, changed = {piece.key: piece.text for piece in resolution.draft}, {}
+    was, changed = {fragment.key: fragment.text for fragment in resolution.draft}, {}
     changed_keys = {
-        piece.key for piece in resolution.revised.pieces if was.get(piece.key) != piece.text
+        fragment.key
+        for fragment in resolution.revised.fragments
+        if was.get(fragment.key) != fragment.text
     }
-    for piece in (piece for piece in resolution.pieces if piece.key in changed_keys):
-        fine = piece.key in was and len(piece.text) < LONGEST_MARKED
-        cut = diff_words(was[piece.key], piece.text)[1] if fine else None
-        changed[piece.key] = cut or [(piece.text, True)]
+    for fragment in (fragment for fragment in resolution.fragments if fragment.key in changed_keys):
+        fine = fragment.key in was and len(fragment.text) < LONGEST_MARKED
+        cut = diff_words(was[fragment.key], fragment.text)[1] if fine else None
+        changed[fragment.key] = cut or [(fragment.text, True)]
     return changed
 
 
 def difference(request: PageRequest) -> Response:
-    """Show how the final text, title and recipients differ from the voted draft."""
     context, language = visit(request), request.user.language
     resolution = _require_text(context.requested(request))
-    sides = resolution.voted.pieces or resolution.draft, resolution.revised.pieces
-    old, new = ("\n".join(piece.text for piece in side) for side in sides)
+    sides = resolution.voted.fragments or resolution.draft, resolution.revised.fragments
+    old, new = ("\n".join(fragment.text for fragment in side) for side in sides)
     lines = msgspec.json.decode(make_file(encoded_lines, [old], [new]), type=list[ClauseDiff])
     payload = {"label": partial(label, language), "fate_told": partial(describe_fate, language)}
     details = {
@@ -173,7 +166,6 @@ def _marked(was: str, now: str) -> tuple[list[tuple[str, bool]], list[tuple[str,
 
 
 def preview(request: PageRequest) -> Response:
-    """Send the uncertified paper as PDF or DOCX."""
     resolution, kind = (
         _require_text(visit(request).requested(request)),
         request.query.get("as", "pdf"),

@@ -1,8 +1,4 @@
-"""The draft that was voted on, kept for comparison when the office supplies another.
-
-A version is one uploaded file of the draft. To read it is to parse it into pieces (paragraphs and
-tables), which a job does once the file has been converted to pages.
-"""
+"""The draft that was voted on, kept for comparison when the office supplies another."""
 
 from msgspec import Struct, convert, field
 from sqlalchemy import Connection, Engine
@@ -21,10 +17,10 @@ from office.decisions.record.resolutions.text.pieces import Piece
 
 
 class VotedDraft(Struct, frozen=True):
-    """The draft that was voted on. `pieces` is empty if there was none, or it is unreadable."""
+    """The draft that was voted on. `fragments` is empty if there was none, or it is unreadable."""
 
     version: int | None = None
-    pieces: list[Piece] = []
+    fragments: list[Piece] = field(default_factory=list, name="pieces")
     details: Details = field(default_factory=Details)
     reading: bool = False
 

@@ -25,8 +25,6 @@ _VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
 
 
 class _ResolutionTarget(WordTarget):
-    """A resolution, as the target of a DOCX that comes back from Word."""
-
     needs_reason = True
     least_shared = 0.35
 
@@ -64,16 +62,17 @@ class _ResolutionTarget(WordTarget):
 
         Those are added from the session's record, such as the sentence on adoption.
         """
-        editable = [piece.block for piece in self.resolution.revised.pieces]
+        editable = [fragment.block for fragment in self.resolution.revised.fragments]
         above = self.resolution.official().blocks[max(0, change.at - 1)]
         return (change.old or above) not in editable
 
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
         """Return the edits that turn the text into `blocks`, numbered and reasoned as `first`."""
-        return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
+        return edits_from(
+            blocks, self.resolution.revised.fragments, self.resolution.as_printed, first
+        )
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
-        """Save the accepted changes as edits, with any new title and recipients."""
         resolution = self.resolution
         id = resolution.row.id if resolution.row else 0
         edits = self._edits(taken.blocks, new_edit(self.request, resolution.next_edit))
@@ -85,7 +84,6 @@ class _ResolutionTarget(WordTarget):
 
 
 def upload(request: PageRequest) -> Response:
-    """Take the changes of an uploaded DOCX into the resolution."""
     target = _ResolutionTarget(request)
     try:
         return take_upload(request, target, f"{target.path}/difference")

@@ -1,7 +1,6 @@
 """What was said in a session, for its minutes and its archive. Only open speeches have a text.
 
-A speech is open if it was not made behind closed doors or on a secret item. A passage is a few
-consecutive sentences of a transcript.
+A speech is open if it was not made behind closed doors or on a secret item.
 """
 
 from pathlib import Path
@@ -28,7 +27,6 @@ class Word(Struct, frozen=True, omit_defaults=True):
 
 
 def speech_texts(connection: Connection, session: int) -> dict[str, SpeechText]:
-    """Return the text of each speech that has one, by the speech's id."""
     texts: dict[tuple[str, bool], list[str]] = {}
     for speech, confirmed_by, text in connection.execute(_in_order(session, passages.c.text)):
         texts.setdefault((speech, confirmed_by is not None), []).append(text)
@@ -36,7 +34,6 @@ def speech_texts(connection: Connection, session: int) -> dict[str, SpeechText]:
 
 
 def words_in(connection: Connection, session: int) -> dict[str, list[Word]]:
-    """Return the words of each speech that has any, by the speech's id."""
     result: dict[str, list[Word]] = {}
     for speech, _, words in connection.execute(_in_order(session, passages.c.words)):
         result.setdefault(speech, []).extend(convert(words, list[Word]))

@@ -1,7 +1,6 @@
 """Words in passages, and how a correction keeps their times.
 
-A passage is a few consecutive sentences of a transcript. A word is `unsure` if the speech model
-doubted it, and `by_hand` if a person typed it.
+A word is `unsure` if the speech model doubted it, and `by_hand` if a person typed it.
 """
 
 import unicodedata
@@ -43,7 +42,6 @@ def in_passages(words: Iterable[Word]) -> list[list[Word]]:
 
 
 def _ends(passage: list[Word], following: Word) -> bool:
-    """Return whether a passage should end before the following word."""
     last = passage[-1]
     rests = last.text.endswith((".", "?", "!")) or following.start - last.end >= PAUSE
     return len(passage) >= (SHORTEST if rests else LONGEST)

@@ -1,8 +1,4 @@
-"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today.
-
-A passage is a few consecutive sentences of a transcript. A transcript is confirmed once a person
-has checked it. Today is each user's page of to-dos.
-"""
+"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -31,8 +27,6 @@ HAS_TEXT = exists().where(passages.c.transcript == transcripts.c.id)
 
 
 class _FoundPassage(Transcript, frozen=True):
-    """A passage that matches a search, with its transcript."""
-
     text: str
     words: list[dict[str, Any]]
 
@@ -72,7 +66,6 @@ def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 
 
 def _hit(language: str, passage: _FoundPassage) -> Hit:
-    """Return a search result that leads to the second at which a passage begins."""
     start = passage.words[0]["start"]
     minute = text(
         language, "transcripts.minute", hour=passage.hour, at=clock(round(start * SECOND))
@@ -83,7 +76,6 @@ def _hit(language: str, passage: _FoundPassage) -> Hit:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do if the last session has transcripts that nobody has confirmed."""
     session = request.site.sessions.schedule().last_held()
     if session is None or not request.user.roles_in(session) & RECORD_KEEPERS:
         return

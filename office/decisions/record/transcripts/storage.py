@@ -1,11 +1,8 @@
-"""Reads and writes the transcript of one speech. A writer must hold the office's write lock.
-
-A passage is a few consecutive sentences of a transcript. A transcript's revision counts its
-changes.
-"""
+"""Reads and writes the transcript of one speech. A writer must hold the office's write lock."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from typing import TypedDict, Unpack
 
 from msgspec import convert, to_builtins
 from sqlalchemy import Connection, Engine, select
@@ -98,14 +95,21 @@ def rewrite(connection: Connection, passage: int, words: list[Word]) -> None:
     _index(connection, passage, words)
 
 
-def touch(connection: Connection, id: int, **values: object) -> None:
+class Checking(TypedDict, total=False):
+    """Who has corrected and confirmed a transcript. What is left out stays as it is."""
+
+    corrected_by: str | None
+    confirmed_by: str | None
+    confirmed_at: int | None
+
+
+def touch(connection: Connection, id: int, **values: Unpack[Checking]) -> None:
     """Raise a transcript's revision, and set these columns."""
     update = transcripts.update().filter_by(id=id)
     connection.execute(update.values(revision=transcripts.c.revision + 1, **values))
 
 
 def remove(connection: Connection, id: int) -> None:
-    """Delete a transcript with its passages, search terms and replacements."""
     for passage in connection.scalars(select(passages.c.id).filter_by(transcript=id)).all():
         rewrite(connection, passage, [])
     connection.execute(replacements.delete().filter_by(transcript=id))

@@ -1,9 +1,4 @@
-"""The speeches of a session with their texts, and one text beside its clip.
-
-A clip is a speech's audio file. A passage is a few consecutive sentences of a transcript. A
-transcript is confirmed once a person has checked it, and withheld if its speech may not be
-transcribed.
-"""
+"""The speeches of a session with their texts, and one text beside its clip."""
 
 from typing import NamedTuple
 from urllib.parse import urlencode
@@ -38,14 +33,10 @@ from office.sessions.session.access import SessionContext, get_session
 
 
 class ListedTranscript(Transcript, frozen=True):
-    """A transcript, and whether it has any passage."""
-
     has_text: bool
 
 
 class TranscriptOverview(NamedTuple):
-    """What the playback page shows of a session's transcripts."""
-
     speeches: list[Speech]
     item_titles: dict[str, str]
     rows: dict[str, ListedTranscript]
@@ -56,7 +47,6 @@ class TranscriptOverview(NamedTuple):
 
 
 def load_overview(request: PageRequest, context: SessionContext) -> TranscriptOverview:
-    """Load a session's speeches with the state of their transcripts."""
     speeches, titles, error = [], {}, None
     try:
         account = account_for(request, context.number)
@@ -85,7 +75,6 @@ def show_speech(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
-    """Save a speech's form, and return to its page with offers to repeat the corrections."""
     context, account, speech = _get_speech(request)
     player, path = player_of(request, context, speech), path_of(context.number)
     edits = []
@@ -106,7 +95,6 @@ def save(request: PageRequest) -> Response:
 
 
 def sound(request: PageRequest) -> Response:
-    """Send the synthetic voice of one of the demonstration's speeches."""
     _, _, speech = _get_speech(request)
     if (found := demo_sound(request, speech)) is None:
         raise UserError("transcripts.no_clip")
@@ -129,7 +117,6 @@ def _speech_page(
     speech: Speech,
     error: UserError | None = None,
 ) -> Response:
-    """Render a transcript beside its clip."""
     transcript = storage.find_transcript(request.db, context.number, speech.id)
     text, rows = (
         storage.passages_of(request.db, transcript),
@@ -169,7 +156,6 @@ def _speech_page(
 
 
 def _start_second(request: PageRequest, text: dict[int, list[Word]]) -> float:
-    """Return where the page opens: at a numbered word, or at a second."""
     words = [word for passage in text.values() for word in passage]
     if "word" in request.query and (index := parse_id(request.query["word"])) < len(words):
         return words[index].start
@@ -183,7 +169,6 @@ def render_page(
     status: int = 200,
     **values: object,
 ) -> Response:
-    """Render a template with the values that all pages of transcripts share."""
     return render(
         request,
         template,

@@ -1,7 +1,4 @@
-"""The intermediate workbook that every parser fills: cells with their fonts.
-
-A span, like a run, is a piece of text in one font.
-"""
+"""The intermediate workbook that every parser fills: cells with their fonts."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -64,7 +61,6 @@ def join_spans(lines: Iterable[list[Span]], between: str) -> list[Span]:
 
 
 def cell_of(value: Value, font: Font = PLAIN) -> Cell:
-    """Return a cell with one value in one font."""
     if isinstance(value, str):
         return text_cell([(value, font)])
     return Cell(value, struck=font.struck)
@@ -129,7 +125,6 @@ class Sheet:
             self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 
     def put_prose(self, row: int, cell: Cell) -> None:
-        """Store a paragraph that is outside any table as a row of one cell."""
         self.put(row, 0, cell)
         self.prose.add(row)
 

@@ -1,13 +1,10 @@
-"""The pages of the periodic reports: their list, their mailing plan, one report, and its files.
-
-A report is frozen when its figures are counted once and stored, never to change.
-"""
+"""The pages of the periodic reports: their list, their mailing plan, one report, and its files."""
 
 import re
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import func, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -45,8 +42,6 @@ LATEST_DAY, MOST_ADDRESSES = 28, 20
 
 
 class DayField(NumberField):
-    """How many days after the end of a period its report is mailed."""
-
     width = 2
 
     def parse(self, raw_value: str) -> int:
@@ -93,7 +88,7 @@ def list_page(request: PageRequest) -> Response:
     query = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
     query = query.order_by(reports.c.id.desc())
     rows, paginator = paginate(request.db, request, query, ROWS, path=REPORTS)
-    plan, form = mail.plan_of(request.db), _plan_form(request, request.db)
+    plan, form = mail.plan_of(request.db), _plan_form(request)
     coming = sorted(mail.coming(request.db, plan, request.today)) if plan else []
     values: dict[str, Any] = {"rows": [*map(_ListedReport.from_row, rows)], "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
@@ -101,7 +96,6 @@ def list_page(request: PageRequest) -> Response:
 
 
 def freeze(request: PageRequest) -> Response:
-    """Count the submitted period, store it as a report, and go to that report."""
     if not request.form:
         return request.redirect(DESK)
     period = parse_period(request.form.get("period", ""), request.today)
@@ -118,7 +112,6 @@ def freeze(request: PageRequest) -> Response:
 
 
 def report_page(request: PageRequest) -> Response:
-    """Show a report, and whether today's figures still agree with it."""
     report = get_or_404(request.db, StoredReport, parse_id(request.path["id"]))
     frozen = snapshot.decode_report(report.frozen)
     period, scope = parse_period(frozen.period, request.today), parse_scope(frozen.scope)
@@ -150,7 +143,6 @@ def as_file(request: PageRequest) -> Response:
 
 
 def set_plan(request: PageRequest) -> Response:
-    """Save a new mailing plan, which replaces the last one, or show the form's errors."""
     head = letterhead(request.site)
 
     def save(tx: Change, form: PlanForm) -> int:
@@ -161,9 +153,9 @@ def set_plan(request: PageRequest) -> Response:
     return request.redirect(REPORTS) if saved else list_page(request)
 
 
-def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
+def _plan_form(request: PageRequest) -> PlanForm:
     """Return the plan's form. Addresses are required once any report has a day."""
-    plan = mail.plan_of(connection)
+    plan = mail.plan_of(request.db)
     form = PlanForm(request.user.language, request.form or None, plan.as_dict() if plan else None)
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
     return form

@@ -1,8 +1,4 @@
-"""Keeps a commune's consent, and sends its totals when they differ from those last sent.
-
-The totals are four counts that a commune's council may share with its superior, the province's
-council: sessions, resolutions, petitions and overdue work.
-"""
+"""Keeps a commune's consent, and sends its totals when they differ from those last sent."""
 
 from collections.abc import Collection, Mapping
 from datetime import timedelta
@@ -49,7 +45,6 @@ class Sent(NamedTuple):
 
 
 def shared_names(connection: Connection) -> list[str]:
-    """Return the totals that the commune has agreed to share with its present superior."""
     superior, given = superior_of(connection), connection.execute(select(consent)).first()
     return given.totals.split() if given and superior and given.superior == superior.code else []
 

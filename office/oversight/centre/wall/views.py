@@ -1,8 +1,4 @@
-"""The wall and its lists, at one address for people and at another for displays.
-
-The wall is the command centre's large screen, which shows figures on all work. A display is a
-paired screen with no person signed in. The desk is the centre's ordinary page.
-"""
+"""The wall and its lists, at one address for people and at another for displays."""
 
 from collections.abc import Awaitable, Callable
 from functools import partial
@@ -62,10 +58,9 @@ def wall(request: PageRequest) -> Response:
 
 
 def cases(request: PageRequest) -> Response:
-    """Show a page of the cases that one of the wall's figures counts."""
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
-    chosen = Selection(PageScope(request.db, request), request.query)
+    chosen = Selection(PageScope(request), request.query)
     paginator = Paginator(request, chosen.count(), ROWS, path=request.user.path)
     rows = chosen.rows(paginator.offset, ROWS)
     values = {"heading": title_of(chosen, paginator.total), "about": list(about(chosen))}
@@ -95,7 +90,6 @@ def _home(request: PageRequest) -> str:
 
 
 def _on_wall(request: PageRequest, path: str) -> str:
-    """Turn the URL of a list at the desk into that of the same list on the wall."""
     return path.replace(LIST, f"{_home(request)}/list", 1)
 
 

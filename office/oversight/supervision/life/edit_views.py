@@ -1,9 +1,6 @@
 """The forms that enter an act, its stages and its relations, and the buttons that change them.
 
-An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
-One with a `subject` was adopted in a recorded session; the others were entered here. A stage is a
-dated step such as "issued", and a mark is its day and paper. A relation says that one act amends,
-replaces, annuls, suspends or is based on another. An entered relation is stored as a link.
+An entered relation is stored as a link.
 """
 
 from collections.abc import Callable
@@ -48,8 +45,6 @@ from office.sessions.documents.pipeline.erasure import discard
 
 
 def resolution(request: PageRequest) -> Response:
-    """Enter an older act or a proposal, or correct one."""
-
     def read(connection: Connection, life: Life | None) -> Form:
         if life and life.subject:
             raise NotFound
@@ -68,7 +63,7 @@ def resolution(request: PageRequest) -> Response:
             typed["issuer"] = operations.stored_issuer(tx.connection, typed["issuer"])
         elif life and life.issued and life.issued.issuer is None:
             typed["issuer"] = None
-        key = operations.keep(tx, effects, life, typed)
+        key = operations.keep(tx, effects, life, **typed)
         if life and life.key != key:  # it has joined a recorded resolution
             examining = supervisions.select().filter_by(resolution=life.key)
             for supervision in fetch_all(tx.connection, Supervision, examining):
@@ -81,8 +76,6 @@ def resolution(request: PageRequest) -> Response:
 
 
 def stage(request: PageRequest) -> Response:
-    """Enter or correct the day and paper of one of an act's stages."""
-
     def read(connection: Connection, life: Life) -> Form:
         marks, name = course_of(connection, life, reader_of(request)), request.path["stage"]
         if name not in open_stages(life, marks):
@@ -116,17 +109,17 @@ def relation(request: PageRequest) -> Response:
         return form
 
     def save(tx: Change, effects: Effects, life: Life, form: LinkForm) -> str:
-        typed = dict(form.data) | {"redates": form.redates.data or ""}
+        typed: dict[str, Any] = dict(form.data) | {"redates": form.redates.data or ""}
         if form.part.data != form.part.object_data:
             excepts = "trừ" in form.part.data.lower()  # then it names the places that remain
             typed["places"] = "" if excepts else encode_places(places_in(form.part.data))
         if form.kind.data in OWN_DATES:
-            operations.date_part(tx, life, typed, link)
+            operations.date_part(tx, life, link, **typed)
             return life.key
         typed |= {"notation": form.other[0], "year": form.other[1]}
         sections, places = load_text(tx.connection, life.key), places_in(form.part.data)
         typed["origins"] = encode_origins(Origins(sections).find(form.other[0], places))
-        operations.relate(tx, effects, life, typed, link)
+        operations.relate(tx, effects, life, link, **typed)
         return life.key
 
     return _handle_form(
@@ -135,7 +128,6 @@ def relation(request: PageRequest) -> Response:
 
 
 def _stored_values(connection: Connection, table: Table, **which: object) -> dict[str, Any]:
-    """Return a row's values for filling its form, or raise NotFound."""
     return or_404(connection.execute(table.select().filter_by(**which)).first())._asdict()
 
 
@@ -227,7 +219,6 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
 
 
 def _decide(tx: Change, relation: Relation, what: str, target: str) -> None:
-    """Confirm, unconfirm or remove a relation, or choose the act that it means."""
     if what == "choose":  # the session's record stays as it is; a link names the act it means
         chosen = or_404(next((act for act in relation.candidates if act.key == target), None))
         values = {"resolution": relation.source, "kind": relation.kind, "target": chosen.key}

@@ -1,7 +1,6 @@
 """Filters the library's list of acts, which are legal texts such as resolutions.
 
-A `Life` is here a draft or proposal. Which acts amend or repeal which is loaded only when the
-filter asks for a status.
+Which acts amend or repeal which is loaded only when the filter asks for a status.
 """
 
 from collections.abc import Mapping
@@ -76,7 +75,6 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
 
 
 def _read_filter(raw_query: str) -> tuple[set[str], list[ActNumber]]:
-    """Split a typed query into its words and the act numbers in it."""
     rest = spell_numbers(clean_query(raw_query))
     found = list(find_numbers(rest))
     for span, _ in reversed(found):

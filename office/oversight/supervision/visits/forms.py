@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
 from hub.web.requests import PageRequest
-from office.council.places.place_and_time import DayField, HourField, PlaceForm
+from office.council.places.place_and_time import DayField, PlaceForm
 from office.kit.forms import (
     CheckboxesField,
     Field,
@@ -17,6 +17,7 @@ from office.kit.forms import (
     TextField,
     with_ticks,
 )
+from office.kit.forms.hour_field import HourField
 from office.oversight.supervision.permissions import delegation_of
 from office.oversight.supervision.visits.rules import State
 from office.oversight.supervision.visits.store import Visit
@@ -24,13 +25,10 @@ from office.oversight.supervision.visits.tables import visits
 
 
 def _key(member: Mapping[str, str]) -> str:
-    """Return the value of a person's checkbox: their account, or a guest's name."""
     return member["person"] or member["name"]
 
 
 class PlanForm(PlaceForm):
-    """The plan of a visit. Those who go are ticked among the members of the delegation."""
-
     place = TextField("visits.place", required=True, width=2)
     day = DayField("visits.day", required=True, width=2)
     departure = HourField("visits.departure", required=True, width=2)
@@ -68,14 +66,11 @@ class PlanForm(PlaceForm):
             raise Invalid(field, "visits.planned_twice")
 
     def columns(self) -> dict[str, Any]:
-        """Return the values to store."""
         going = [person for key, person in self.people.items() if key in self.going.data]
         return {**self.data, "place": self.place_columns()["place"], "going": going}
 
 
 class RecordForm(Form):
-    """The typed parts of a visit's minutes: who received it, their view, and the findings."""
-
     hosts = LongTextField("visits.hosts", longest=1000)
     host_view = LongTextField("visits.host_view")
     findings = LongTextField("visits.findings")

@@ -31,7 +31,7 @@ from office.oversight.supervision.visits.store import (
     Visit,
     load_visit,
     people_on,
-    with_subject,
+    select_visits,
 )
 from office.oversight.supervision.visits.tables import visits
 
@@ -89,7 +89,6 @@ def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
 
 
 def _retire_earlier(tx: Change, audience: str, told: Mapping[str, Any]) -> None:
-    """Retire the notices by which an audience was last told of a visit."""
     retire_notices(
         tx.connection,
         tx.now,
@@ -114,7 +113,7 @@ def _tell_if_off_or_on(which: ColumnElement[bool], tx: Change) -> None:
     A host that was told on paper must be told in the same way.
     """
     ahead = visits.c.day >= localtime(tx.now).date(), visits.c.closed_at.is_(None)
-    for visit in fetch_all(tx.connection, Visit, with_subject().where(which, *ahead)):
+    for visit in fetch_all(tx.connection, Visit, select_visits().where(which, *ahead)):
         misled = "people" if visit.state == State.CANCELLED else "off"
         for audience in (name for name, told in visit.told.items() if told.get(misled)):
             notify_audience(tx, load_visit(tx.connection, visit.id), audience)
@@ -127,7 +126,6 @@ def follow_undo(tx: Change, undone: list[Revision]) -> None:
 
 
 def _facts(visit: Visit, audience: str) -> str:
-    """Return a fingerprint of what an audience needs to know about a visit."""
     more = (visit.departure, visit.gathering, visit.programme, people_on(visit))
     shared = (str(visit.day), visit.place, visit.sites, visit.state == State.CANCELLED)
     return fingerprint_of((*shared, *more) if audience == GOING else shared)

@@ -1,8 +1,4 @@
-"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js.
-
-An entry is one note or photo taken on a field visit. A sending is one version of it, as the device
-submits it.
-"""
+"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js."""
 
 import re
 from functools import wraps
@@ -77,7 +73,6 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def save_without_script(request: PageRequest) -> Response:
-    """Take a note or a photo from a browser without scripts."""
     photo = request.upload.content if request.upload else b""
     key = fingerprint_of((submission_key(request), len(photo)))
     form = request.form | {"key": key, "revision": "1", "kind": PHOTO if photo else NOTE}
@@ -101,7 +96,6 @@ def every(request: PageRequest) -> Response:
 
 @_for_the_writer
 def save(request: PageRequest) -> Response:
-    """Store one sending from the script, and return the entry as it now stands."""
     sent = _sending(request)
     return json_response(
         {"line": next(iter(_user_notes(request, _save(request, sent), key=sent.key)), None)}
@@ -110,19 +104,20 @@ def save(request: PageRequest) -> Response:
 
 @_for_the_writer
 def device(request: PageRequest) -> Response:
-    """Record how many notes the user's device has not yet sent."""
     visit, device_key = _get_writable_visit(request), request.form.get("device", "")
     if not _KEY.fullmatch(device_key):
         raise UserError("doors.form_expired")
-    reported = {
-        "waiting": parse_id(request.form.get("waiting", "")),
-        "name": _name(request),
-        "seen_at": request.now,
-    }
-    finished = bool(request.form.get("finished"))
+    waiting, name = parse_id(request.form.get("waiting", "")), _name(request)
     with write(request.site.office) as connection:
         note_device(
-            connection, visit.id, request.session.person, device_key, finished=finished, **reported
+            connection,
+            visit.id,
+            request.session.person,
+            device_key,
+            name=name,
+            waiting=waiting,
+            finished=bool(request.form.get("finished")),
+            seen_at=request.now,
         )
     return json_response({})
 
@@ -143,7 +138,6 @@ def photo(request: PageRequest) -> Response:
 
 
 def document(request: PageRequest) -> Response:
-    """Send one of the files that are attached to the visit."""
     return send_attachment(request, FILES.panel(request, _get_writable_visit(request)).files)
 
 
@@ -156,7 +150,6 @@ def _name(request: PageRequest) -> str:
 
 
 def _sending(request: PageRequest) -> SentEntry:
-    """Read a sending from the form, or refuse a malformed one."""
     key, revision, kind, at = (
         request.form.get(value, "") for value in ("key", "revision", "kind", "at")
     )
@@ -176,7 +169,6 @@ def _sending(request: PageRequest) -> SentEntry:
 
 
 def _save(request: PageRequest, sent: SentEntry) -> Visit:
-    """Store a sending with its photo, and return the visit."""
     old = notes.stored(request.db, store.get_writable_visit(request).id, sent)
     wanted = sent.kind == PHOTO and not (sent.removed or (old and old.photo))
     files = (

@@ -1,8 +1,4 @@
-"""How far a visit is, and what the office can know of the notes in a device.
-
-Members take notes on a field visit on their phones, often offline, and each device reports how many
-it has not yet sent. The record is the visit's minutes.
-"""
+"""How far a visit is, and what the office can know of the notes in a device."""
 
 from datetime import date
 from enum import StrEnum, auto
@@ -14,8 +10,6 @@ EARLIEST_DAYS = 30  # a device that dates a note earlier before the visit has a 
 
 
 class State(StrEnum):
-    """What the office has decided."""
-
     OPEN = auto()
     CANCELLED = auto()
     CLOSED = auto()  # the record is fixed, and out to be signed

@@ -1,7 +1,4 @@
-"""To-dos about field visits, for those who go and for whoever entered the supervision.
-
-A visit's record is its minutes. A holder is a person whose device may hold unsent notes.
-"""
+"""To-dos about field visits, for those who go and for whoever entered the supervision."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -33,7 +30,7 @@ class _OwnedVisit(Visit, frozen=True):
 @cached_sql
 def _unsigned_near(day: date) -> Select[Any]:
     """Select the visits of the last and the coming weeks whose record is not signed."""
-    near = store.with_subject().where(visits.c.day.between(day - BACK, day + AHEAD))
+    near = store.select_visits().where(visits.c.day.between(day - BACK, day + AHEAD))
     near = near.where(visits.c.state != State.SIGNED, in_workspace(supervisions)).add_columns(
         supervisions.c.owner
     )
@@ -41,7 +38,6 @@ def _unsigned_near(day: date) -> Select[Any]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield the user's to-dos for the recent and coming visits that they go on or own."""
     person = request.session.person
     near = fetch_all(request.db, _OwnedVisit, _unsigned_near(request.today))
     own = [stored for stored in near if stored.owner == person or person in store.people_on(stored)]
@@ -53,7 +49,6 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _member_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
-    """Yield what a member must do: go on the visit, or send the notes in their device."""
     stored, holder = visit.stored, visit.holders.get(request.session.person)
     was_notified = request.session.person in stored.told.get(GOING, {}).get("people", ())
     path = f"{store.OWN}/{stored.id}"
@@ -68,7 +63,6 @@ def _member_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
 
 
 def _owner_todos(request: PageRequest, visit: VisitView) -> Iterator[Todo]:
-    """Yield what the supervision's owner must do: notify people, or close or sign the record."""
     if visit.owes(HOST) or visit.owes(GOING):
         yield _todo(request, visit, "tell", visit.path, dated=True)
     elif visit.status in ("drafting", "awaited", "closed"):

@@ -1,8 +1,4 @@
-"""Warns if a body would be supervised twice at once, or a topic again. It never refuses.
-
-A subject is here a supervision's topic. A proposal asks to put a supervision into a year's
-programme.
-"""
+"""Warns if a body would be supervised twice at once, or a topic again. It never refuses."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -40,8 +36,6 @@ class Plan(NamedTuple):
 
 
 class Overlap(NamedTuple):
-    """A warning, with the title and page of what it is about."""
-
     words: str
     title: str
     path: str
@@ -69,9 +63,8 @@ class Plans:
         return found
 
     def for_proposal(self, programme: Programme, proposal: ProgrammeProposal) -> list[Overlap]:
-        """Return the overlaps that a proposal would have if it were adopted."""
-        line = programme.line_changed_by(proposal)
-        added = line.proposal if line else proposal
+        activity = programme.activity_changed_by(proposal)
+        added = activity.proposal if activity else proposal
         if added.activity != THEMATIC or proposal.action == Action.DROP:
             return []
         period = Period(proposal.first_day, proposal.last_day)
@@ -79,7 +72,7 @@ class Plans:
         return self._compare(plan, proposal.received_on)
 
     def _compare(self, plan: Plan, proposed_on: date) -> list[Overlap]:
-        """Return the plans that repeat this one's subject, then those that clash with it."""
+        """Return the plans that repeat this one's topic, then those that clash with it."""
         repeats, clashes = [], []
         since = rules.months_before(proposed_on, rules.REPEAT_MONTHS)
         own = set(map(normalize_text, plan.bodies))
@@ -88,7 +81,7 @@ class Plans:
                 continue
             first, last = map(format_value, other.period)
             values = {"by": other.overseer, "first": first, "last": last}
-            if rules.same_subject(plan.title, other.title):
+            if rules.same_topic(plan.title, other.title):
                 words = text(self._language, "year.repeats", **values)
                 repeats.append(Overlap(words, other.title, other.path))
             shared = [name for name in other.bodies if normalize_text(name) in own]

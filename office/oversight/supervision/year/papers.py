@@ -1,9 +1,7 @@
 """Words a programme, its changes and its plan from the accepted proposals.
 
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. A paper's `key` is `<year>-<body>-<round>`; each `…_paper` function returns
-None if there is no such paper.
+A paper's `key` is `<year>-<body>-<round>`; each `…_paper` function returns None if there is no such
+paper.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,7 +13,7 @@ from office.oversight.supervision.dossier import overseer_of
 from office.oversight.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.oversight.supervision.year import store
 from office.oversight.supervision.year.dates import regular_openings
-from office.oversight.supervision.year.rules import Action, Line, State, adopting_session
+from office.oversight.supervision.year.rules import Action, Activity, State, adopting_session
 from office.oversight.supervision.year.store import Programme
 from office.oversight.supervision.year.tables import ProgrammeProposal
 from office.papers.outgoing.series import LETTER, OFFICE
@@ -42,12 +40,10 @@ def span(first: object, last: object) -> str:
 
 
 def parent_of(request: PageRequest, programme: Programme) -> tuple[str, str]:
-    """Return the label and address of the page to which a programme's papers lead back."""
     return f"{programme.body.name(request.user.language)}, {programme.year}", programme.path
 
 
 def _describe(programme: Programme, proposal: ProgrammeProposal) -> str:
-    """Return the sentences that describe one line of a programme."""
     activity = say(f"year.activity_{proposal.activity}")
     parts = [f"{activity}: “{inline(proposal.title)}”."]
     if proposal.scope:
@@ -61,7 +57,6 @@ def _describe(programme: Programme, proposal: ProgrammeProposal) -> str:
 
 
 def describe_change(programme: Programme, proposal: ProgrammeProposal) -> str:
-    """Return the sentence that describes how a proposal adds, moves or drops a line."""
     target = next((other for other in programme.proposals if other.id == proposal.target), proposal)
     return say(
         f"year.paper_{proposal.action}",
@@ -74,14 +69,12 @@ def describe_change(programme: Programme, proposal: ProgrammeProposal) -> str:
 
 
 def _numbered(programme: Programme, number: int) -> Iterator[str]:
-    """Yield the numbered paragraphs of a round's proposals."""
     for at, proposal in enumerate(programme.in_round(number), 1):
         describe = _describe if proposal.action == Action.ADD and not number else describe_change
         yield f"{at}. {describe(programme, proposal)}"
 
 
 def _programme_text(programme: Programme, number: int) -> str:
-    """Return the text of the paper that adopts a round."""
     names = {"year": programme.year, "by": programme.body.name("vi")}
     if programme.body.unit:
         opening = say("year.paper_changes" if number else "year.paper_contents")
@@ -92,7 +85,6 @@ def _programme_text(programme: Programme, number: int) -> str:
 
 
 def draft_resolution(programme: Programme, council: str) -> Official:
-    """Return the council's draft resolution on its programme."""
     words = _programme_text(programme, 0), say("year.usual_council")
     return Official(
         kind=say("outgoing.type_resolution").upper(),
@@ -106,7 +98,6 @@ def draft_resolution(programme: Programme, council: str) -> Official:
 
 
 def _submission_text(programme: Programme) -> str:
-    """Return the text that submits the programme to the council, with all proposals."""
     proposed = (
         (proposal.title, proposal.proposer, say(f"year.state_{proposal.state}"))
         for proposal in sorted(programme.proposals, key=lambda proposal: proposal.title)
@@ -153,7 +144,7 @@ def programme_paper(request: PageRequest, key: str) -> PaperDraft | None:
     )
 
 
-def _plan_row(line: Line) -> tuple[str, ...]:
+def _plan_row(line: Activity) -> tuple[str, ...]:
     """Return a line's cells in the plan: activity and title, scope, bodies, who leads, days."""
     proposal = line.proposal
     subject = ": ".join((say(f"year.activity_{proposal.activity}"), proposal.title))
@@ -162,7 +153,6 @@ def _plan_row(line: Line) -> tuple[str, ...]:
 
 
 def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the one plan for the council's and Standing Committee's programmes."""
     found = store.find_round(request.db, key)
     if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):
         return None
@@ -189,7 +179,6 @@ def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def letter_paper(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the letter that asks for opinions on both draft programmes."""
     found = store.find_round(request.db, key)
     if found is None or not found[0].is_for_council(found[1]):
         return None

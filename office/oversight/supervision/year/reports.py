@@ -1,7 +1,6 @@
 """Writes a body's monthly and yearly reports on its supervision work from the stored data.
 
-A return is the monthly report, and month 0 means the whole year. A programme is the body's plan for
-the year, and each of its `lines` is one planned activity. A paper's `key` is
+A return is the monthly report, and month 0 means the whole year. A paper's `key` is
 `<year>-<body>-<month>`.
 """
 
@@ -31,11 +30,11 @@ from office.oversight.supervision.rules import (
 from office.oversight.supervision.store import bodies_of, papers_of
 from office.oversight.supervision.tables import Supervision, papers, supervisions
 from office.oversight.supervision.visits.rules import State as VisitState
-from office.oversight.supervision.visits.store import Visit, with_subject
+from office.oversight.supervision.visits.store import Visit, select_visits
 from office.oversight.supervision.visits.tables import PRESENT_STATE, visits
 from office.oversight.supervision.year import activity, store
 from office.oversight.supervision.year.papers import describe_change, parent_of, span, table
-from office.oversight.supervision.year.rules import Line, Period, month_of, year_of
+from office.oversight.supervision.year.rules import Activity, Period, month_of, year_of
 from office.oversight.supervision.year.store import Programme
 from office.papers.outgoing.operations import State as PaperState
 from office.papers.outgoing.operations import active_edition
@@ -51,13 +50,12 @@ class ReportWriter:
 
     def __init__(
         self,
-        connection: Connection,
         request: PageRequest,
         programme: Programme,
         *,
         all_names: bool = False,
     ) -> None:
-        self._connection, self._request, self._programme = connection, request, programme
+        self._connection, self._request, self._programme = request.db, request, programme
         self._body, self._all_names = programme.body, all_names
 
     def of_period(self, month: int) -> Iterator[str]:
@@ -65,7 +63,6 @@ class ReportWriter:
         return self.of_month(month) if month else self.of_year()
 
     def of_month(self, month: int) -> Iterator[str]:
-        """Yield a month's work, and the plans for the next."""
         this, following = (month_of(self._programme.year, month + at) for at in (0, 1))
         yield say("year.paper_month")
         yield from self._work(this)
@@ -74,7 +71,6 @@ class ReportWriter:
         yield from _sections(coming=coming, visits=self._visits(following))
 
     def of_year(self) -> Iterator[str]:
-        """Yield how the programme was fulfilled, and the year's work."""
         year = year_of(self._programme.year)
         yield say("year.paper_fulfilment")
         own = [self._programme]
@@ -107,7 +103,6 @@ class ReportWriter:
         yield from table("year.heads_repeated", (row for row in times.most_common() if row[1] > 1))
 
     def _months_reported(self, programme: Programme) -> str:
-        """Return the months for which a body has issued its return."""
         months = {programme.subject("supervision_report", month): month for month in range(1, 13)}
         editions = last_editions(self._connection, months)
         issued = (key for key, edition in editions.items() if edition.state == PaperState.ISSUED)
@@ -125,7 +120,7 @@ class ReportWriter:
             for proposal in programme.in_round(number):
                 yield f"{programme.citation('vi', number)}: {describe_change(programme, proposal)}"
 
-    def _outcome(self, line: Line, period: Period) -> str:
+    def _outcome(self, line: Activity, period: Period) -> str:
         """Say what became of a planned activity: dropped, its last paper, or kept elsewhere."""
         if line.dropped:
             return say("year.dropped")
@@ -142,7 +137,6 @@ class ReportWriter:
         return say("year.paper_not_begun")
 
     def _work(self, period: Period) -> Iterator[str]:
-        """Yield a table for each kind of work that the body did in a period."""
         held = activity.hearings_and_questioning(self._request.site, self._body, period)
         done = activity.other_work(self._connection, self._request.site, self._body, period)
         yield from _sections(
@@ -156,7 +150,6 @@ class ReportWriter:
         )
 
     def _supervisions(self, period: Period) -> Iterator[tuple[str, ...]]:
-        """Yield a table row for each of the body's supervisions in a period."""
         own = activity.under_way(period), activity.carried_out_by(self._body, period)
         query = select(supervisions).where(*own).order_by(*supervisions.c["first_day", "id"])
         for supervision in fetch_all(self._connection, Supervision, query):
@@ -180,9 +173,8 @@ class ReportWriter:
         return say("year.paper_companions", count=len(names))
 
     def _visits(self, period: Period) -> Iterator[tuple[str, ...]]:
-        """Yield a table row for each of the body's visits in a period."""
         query = (
-            with_subject()
+            select_visits()
             .where(in_workspace(supervisions), activity.carried_out_by(self._body, period))
             .where(visits.c.day.between(*period), PRESENT_STATE != VisitState.CANCELLED)
         )
@@ -226,7 +218,6 @@ def _is_done_by(task: Task, day: date) -> bool:
 
 
 def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
-    """Return a numbered heading and a table for each kind of work that has rows."""
     filled = [(name, found) for name, rows in sections.items() if (found := list(rows))]
     lines = []
     for number, (name, found) in enumerate(filled, 1):
@@ -247,9 +238,9 @@ def report_paper(request: PageRequest, key: str) -> PaperDraft | None:
     subject = programme.subject("supervision_report", month)
     if not (keeps or _is_issued(request.db, subject)):
         return None
-    lines = list(ReportWriter(request.db, request, programme).of_period(month))
+    lines = list(ReportWriter(request, programme).of_period(month))
     # 0.4.0 had no opening and named everybody. Its reports are still compared to the record.
-    former = ReportWriter(request.db, request, programme, all_names=True).of_period(month)
+    former = ReportWriter(request, programme, all_names=True).of_period(month)
     former_lines = list(former) if stored_text(request.db, subject) != StoredText() else []
     body = programme.body
     to = [say("year.paper_to_standing")] if body.unit else []
@@ -283,7 +274,7 @@ def coordination_paper(request: PageRequest, key: str) -> PaperDraft | None:
     keeps = programme.kept_by(actor_of(request))
     if not (keeps or _is_issued(request.db, programme.subject("coordination", 0))):
         return None
-    facts = "\n".join(ReportWriter(request.db, request, programme).of_coordination())
+    facts = "\n".join(ReportWriter(request, programme).of_coordination())
     return PaperDraft(
         type="report",
         title=say("year.heading_coordination", year=programme.year),

@@ -1,10 +1,4 @@
-"""Reads the bodies' programmes, and says who keeps each.
-
-A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
-is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
-later round changes it. To keep a programme is to decide on it and write its papers. A subject is
-the key of a paper or an agenda item, such as `programme:2027-council-0`.
-"""
+"""Reads the bodies' programmes, and says who keeps each."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -26,7 +20,7 @@ from office.kit.tabular.cells import format_value
 from office.oversight.supervision.permissions import KEEP, PATH
 from office.oversight.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.oversight.supervision.year import rules
-from office.oversight.supervision.year.rules import Line, State
+from office.oversight.supervision.year.rules import Activity, State
 from office.oversight.supervision.year.tables import (
     ProgrammeDecision,
     ProgrammeProposal,
@@ -63,8 +57,6 @@ class ProgrammeBody(NamedTuple):
 
 @dataclass(frozen=True)
 class Programme:
-    """One body's proposals and decisions for one year."""
-
     year: int
     body: ProgrammeBody
     proposals: Sequence[ProgrammeProposal]
@@ -76,7 +68,6 @@ class Programme:
 
     @cached_property
     def adopted(self) -> dict[int, ProgrammeDecision]:
-        """The decisions that are adopted, by round."""
         return {number: decision for number, decision in self.decisions.items() if decision.day}
 
     @property
@@ -85,13 +76,13 @@ class Programme:
         return rules.open_round(self.adopted)
 
     @cached_property
-    def lines(self) -> dict[int, Line]:
-        """The programme's present lines, by their proposals' ids.
+    def lines(self) -> dict[int, Activity]:
+        """The programme's present activities, by their proposals' ids.
 
         A single delegate's count once they are accepted, without a paper that adopts them.
         """
         rounds = (0,) if self.body.kind == DELEGATE else self.adopted
-        return rules.lines_of(self.proposals, rounds)
+        return rules.activities_of(self.proposals, rounds)
 
     @property
     def pending(self) -> list[ProgrammeProposal]:
@@ -105,8 +96,8 @@ class Programme:
     def in_round(self, number: int) -> list[ProgrammeProposal]:
         return [proposal for proposal in self.proposals if proposal.round == number]
 
-    def line_changed_by(self, proposal: ProgrammeProposal) -> Line | None:
-        """Return the adopted line that a proposal moves or drops, if there is one."""
+    def activity_changed_by(self, proposal: ProgrammeProposal) -> Activity | None:
+        """Return the adopted activity that a proposal moves or drops, if there is one."""
         return None if proposal.target is None else self.lines.get(proposal.target)
 
     def is_for_council(self, number: int) -> bool:
@@ -114,7 +105,6 @@ class Programme:
         return self.body.kind == COUNCIL and number == 0
 
     def subject(self, prefix: str, number: int) -> str:
-        """Return the subject of this body's paper of a kind, for a round or a month."""
         return f"{prefix}:{self.year}-{self.body.key}-{number}"
 
     def agenda_subject(self, number: int) -> str:
@@ -129,7 +119,6 @@ class Programme:
         return text(language, key, number=decision.notation, day=format_value(decision.day))
 
     def kept_by(self, actor: Actor) -> bool:
-        """Return whether somebody may decide on this programme and write its papers."""
         return may(actor, KEEP, {"unit": self.body.unit})
 
 

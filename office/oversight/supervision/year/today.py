@@ -1,13 +1,9 @@
-"""To-dos of the supervision year, for the office and for the heads of committees and groups.
-
-A programme is one body's plan of supervision for a year; round 0 adopts it, and later rounds change
-it. A return is a body's monthly report.
-"""
+"""To-dos of the supervision year, for the office and for the heads of committees and groups."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-from sqlalchemy import Connection, select
+from sqlalchemy import select
 
 from hub.auth.posts import PostRole
 from hub.catalogue import text
@@ -33,7 +29,7 @@ def today(request: PageRequest) -> list[Todo]:
     units = {post.unit for post in request.user.posts() if post.role in HEADS}
     if not (units or request.user.may(OFFICE)):
         return []
-    duties = Duties(request.db, request, units)
+    duties = Duties(request, units)
     return [
         *duties.programmes(),
         *duties.returns(),
@@ -46,12 +42,11 @@ def today(request: PageRequest) -> list[Todo]:
 class Duties:
     """Works out one user's to-dos. `units` are the committees and groups that they head."""
 
-    def __init__(self, connection: Connection, request: PageRequest, units: set[int]) -> None:
-        self._connection, self._request, self._units = connection, request, units
+    def __init__(self, request: PageRequest, units: set[int]) -> None:
+        self._connection, self._request, self._units = request.db, request, units
         self._today, self._language = request.today, request.user.language
 
     def _load(self, year: int) -> tuple[list[Programme], LegalDays]:
-        """Return the user's programmes of a year, and that year's legal days."""
         programmes = store.load_programmes(self._connection, year)
         days = LegalDays(self._connection, self._request.site.sessions.schedule(), programmes)
         in_office = self._request.user.may(OFFICE)

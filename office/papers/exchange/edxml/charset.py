@@ -1,8 +1,4 @@
-"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk.
-
-A package is one edXML message. `Leniency` records each departure from the standard that is
-forgiven, or refuses it if strict.
-"""
+"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk."""
 
 import codecs
 import re
@@ -45,7 +41,6 @@ def repair_package(source: IO[bytes], limit: int, leniency: Leniency) -> Iterato
 
 
 def _within(source: IO[bytes], limit: int) -> Iterator[bytes]:
-    """Yield a file's chunks, and raise BadPackage once they exceed the limit."""
     size = 0
     for chunk in iter(partial(source.read, CHUNK), b""):
         require_within(size := size + len(chunk), limit)
@@ -53,7 +48,6 @@ def _within(source: IO[bytes], limit: int) -> Iterator[bytes]:
 
 
 def _beginning(head: bytes) -> tuple[str, int]:
-    """Return the encoding, and where the XML starts."""
     root, first = _ROOT.search(head), head.find(b"<")
     if first < 0:
         raise BadPackage("edxml.not_edxml")
@@ -109,16 +103,15 @@ class _Characters:
 
     def _split(self, data: bytes, held: int) -> tuple[bytes, bytes]:
         """Return what is mended, and the last bytes, in which markup may be cut in two."""
-        pieces, done, safe = [], 0, len(data) - held
+        fragments, done, safe = [], 0, len(data) - held
         for match in _MARKUP.finditer(data):
             if match.start() >= safe:
                 break
-            pieces += [data[done : match.start()], self._markup(match[0])]
+            fragments += [data[done : match.start()], self._markup(match[0])]
             done = match.end()
-        return b"".join([*pieces, data[done : max(done, safe)]]), data[max(done, safe) :]
+        return b"".join([*fragments, data[done : max(done, safe)]]), data[max(done, safe) :]
 
     def _markup(self, markup: bytes) -> bytes:
-        """Repair a reference, or note that a CDATA section or a comment begins or ends."""
         self._met += 1
         if self._met > MOST_MARKUP:
             raise BadPackage("edxml.too_complex")

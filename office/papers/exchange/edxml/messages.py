@@ -22,8 +22,6 @@ class Purpose(IntEnum):
 
 
 class Organ(Struct, frozen=True):
-    """A body that sends or receives documents, known by its identifier."""
-
     id: str
     name: str = ""
     superior: str = ""
@@ -159,7 +157,6 @@ class Document(Struct, frozen=True, kw_only=True):
 
     @property
     def revoked(self) -> tuple[DocumentReference, ...]:
-        """The documents that this one revokes, each once."""
         if self.business.purpose is not Purpose.REVOKE:
             return ()
         if self.business.about:

@@ -29,13 +29,13 @@ def write(message: Message, target: IO[bytes], *, limit: int = LIMIT) -> None:
     files = message.attachments if isinstance(message, Document) else ()
     frame = f"{DECLARATION}{tostring(root, 'unicode', short_empty_elements=False)}\n".encode()
     require_within(len(frame) - len(files) + sum(map(_encoded_size, files)), limit)
-    first, *pieces = frame.split(GAP.encode())
+    first, *fragments = frame.split(GAP.encode())
     target.write(first)
-    for attachment, piece in zip(files, pieces, strict=True):
+    for attachment, fragment in zip(files, fragments, strict=True):
         with attachment.open() as file:
             while chunk := file.read(CHUNK):
                 target.write(b64encode(chunk))
-        target.write(piece)
+        target.write(fragment)
 
 
 def serialize_message(message: Message) -> bytes:
@@ -44,7 +44,6 @@ def serialize_message(message: Message) -> bytes:
 
 
 def _encoded_size(attachment: Attachment) -> int:
-    """Return an attachment's size in base64."""
     with attachment.open() as file:
         return (file.seek(0, SEEK_END) + 2) // 3 * 4
 
@@ -69,7 +68,6 @@ def _tree(message: Message) -> Element:
 
 
 def _attach(manifest: Element, encoded: Element, content_id: str, attachment: Attachment) -> None:
-    """Add an attachment's line to the manifest, and the element for its bytes."""
     label = {
         "ContentId": content_id,
         "ContentType": attachment.content_type or type_of(attachment.name),
@@ -91,7 +89,6 @@ class _Header:
         self._made = {"": element}
 
     def fill(self, path: str, fields: Iterable[layout.Field], holder: object) -> None:
-        """Write the holder's values for these fields below a path."""
         for field in fields:
             value = getattr(holder, field.name)
             if field.optional and not value:

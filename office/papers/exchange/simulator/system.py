@@ -1,10 +1,6 @@
 """The operations of a real axis, for one system that has signed in by either protocol.
 
-The axis is the government's service that carries documents between bodies. This simulates it. A
-package is one edXML message: a document or a status. To settle one is to tell the other side that
-it was fetched, so that it leaves the list of those that wait. A copy is one package for one
-recipient, and `key` is an id of either. `Faults` are the failures that the simulator is set to
-imitate.
+A copy is one package for one recipient, and `key` is an id of either.
 """
 
 from collections.abc import Iterator, Mapping
@@ -41,7 +37,6 @@ class System(Struct, frozen=True):
             self.state.join(organ)
 
     def send(self, package: bytes, kind: str, sender: str | None = None) -> Fields:
-        """Check and deliver a package from one of the system's bodies, and answer with its id."""
         message = _addressed(read(package))
         require(kind == kind_of(message), "messagetype")
         require(sender in (None, message.sender.id), "from")
@@ -51,7 +46,6 @@ class System(Struct, frozen=True):
         return {"DocId": deliver_and_answer(self.state, self.faults, message, BytesIO(package))}
 
     def received(self, kind: str) -> list[Fields]:
-        """List the packages of one kind that wait for the system's bodies."""
         copies = self.state.copies_for(self.organs, kind, settled=self.faults.repeat)
         if self.faults.reorder:
             copies.reverse()
@@ -142,7 +136,6 @@ class System(Struct, frozen=True):
 
 
 def asked_kind(parameters: Mapping[str, str]) -> str:
-    """Return the kind of package that a request names: "edoc" or "status"."""
     require(parameters.get("servicetype") == "eDoc", "servicetype")
     require(parameters.get("messagetype") in ("edoc", "status"), "messagetype")
     return parameters["messagetype"]

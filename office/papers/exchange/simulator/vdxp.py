@@ -1,8 +1,4 @@
-"""Answers as the National Document Axis does, to requests that are signed as its kit signs them.
-
-The axis carries documents between bodies, and this simulates it. The kit is its vendor's client
-library. Each operation's handler reads the call and leaves the work to `System`.
-"""
+"""Answers as the National Document Axis does, to requests that are signed as its kit signs them."""
 
 import hmac
 import re
@@ -47,7 +43,6 @@ def is_for(request: Request) -> bool:
 
 
 def answer(request: Request, state: State, faults: Faults, secret: str) -> Response:
-    """Check a request's method, signature, content type and body, and run its operation."""
     if (operation := OPERATIONS.get(request.path.removeprefix(BASE))) is None:
         return wire.error_page(HTTPStatus.NOT_FOUND)
     if request.method != operation.method:

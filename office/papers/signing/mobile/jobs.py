@@ -1,10 +1,8 @@
 """Takes a batch through its phases. Each run does one, so that waiting occupies no worker.
 
-A batch is the papers that one signer signs through a phone in one go; an item is one of them. Its
-phases are: prepare the digests, send them to the service, poll until the signer has confirmed on
-the phone, and embed the signatures. They repeat until no paper is open. A stamp is what one
-signature field shows. A person signs one; issuing a paper takes three: number, date and seal. An
-allotment is the number and date that a paper gets when it is issued.
+Its phases are: prepare the digests, send them to the service, poll until the signer has confirmed
+on the phone, and embed the signatures. They repeat until no paper is open. A person signs one;
+issuing a paper takes three: number, date and seal.
 """
 
 import secrets
@@ -277,7 +275,6 @@ class BatchRun:
         return self._signing().task(item.paper, item.pdf)
 
     def _is_done(self, task: SigningStep) -> bool:
-        """Return whether the register already has this step's result."""
         if task.allotment:
             query = select(outgoing.c.id).filter_by(
                 id=task.paper, state=State.ISSUED, by_hand=False
@@ -323,12 +320,10 @@ class BatchRun:
             yield connection
 
     def _set(self, **values: object) -> None:
-        """Update columns of the batch."""
         with self._write() as connection:
             connection.execute(batches.update().filter_by(id=self.batch.id).values(values))
 
     def _enter(self, phase: Phase, **values: object) -> None:
-        """Move the batch to a phase, and clear its error."""
         with self.job.office.connect() as connection:
             now = queue_time(connection)
         self._set(phase=phase, since=now, error=None, **values)
@@ -338,7 +333,6 @@ class BatchRun:
             connection.execute(items.update().filter_by(id=item.id).values(values))
 
     def _refuse(self, item: BatchItem, error: UserError) -> None:
-        """Give up one paper, and record why."""
         if error.reason == "outgoing.moved_on":
             error = UserError("mobile.changed")
         self._set_item(item, state=ItemState.REFUSED, error=dump_error(error), **CLEARED)
@@ -384,7 +378,6 @@ def _advance(job: Job[SignArgs]) -> None:
 
 
 def _stopped(connection: Connection, args: SignArgs, _: Outcome | None) -> None:
-    """End a batch whose job was stopped."""
     _end_and_notify(connection, args.batch, UserError("mobile.interrupted"))
 
 

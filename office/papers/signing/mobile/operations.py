@@ -1,9 +1,7 @@
 """Links a signer's account at a phone signing service, and starts a batch.
 
-A batch is the papers that one signer signs through a phone in one go; an item is one of them.
-`seal` names the body whose seal is used, and is "" for a person's own signature. The holder is the
-person or body whose certificate must sign. An edition is a paper's id with the digest of the PDF
-that the signer saw.
+`seal` names the body whose seal is used, and is "" for a person's own signature. An edition is a
+paper's id with the digest of the PDF that the signer saw.
 """
 
 from contextlib import suppress
@@ -68,7 +66,6 @@ def link(request: PageRequest, seal: str, holder: Holder) -> Account:
 
 
 def start_batch(request: PageRequest, shown: list[tuple[str, str]]) -> str:
-    """Start a batch for the editions that the form showed, and return its page."""
     person = request.session.person
     editions = {paper: pdf for raw_id, pdf in shown if (paper := parse_id(raw_id))}
     ready = _unchanged(request, editions)

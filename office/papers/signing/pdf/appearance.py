@@ -36,7 +36,6 @@ BASELINE = 0.3  # brings number and date in line with the label before them
 def draw_into(
     update: Any, field: Any, stamp: Stamp, certificate: Certificate, when: datetime
 ) -> None:
-    """Draw a stamp as the appearance of a signature field."""
     widget = get_single_field_annot(field)
     width, height = (float(side) / POINTS for side in annot_width_height(widget))
     if not (width and height):
@@ -72,7 +71,6 @@ class _Sheet(A4PdfWriter):
         self._picture, self._picture_box, self._ink = picture, (0.0, 0.0, width, height), BLACK
 
     def person(self, who: list[Line], time: str) -> None:
-        """Draw a person's signature: the picture of their handwriting, then name and time."""
         self._ink, top = BLUE, self.h * 0.6 if self._picture else 0
         self._picture_box = (0, 0, self.w, top)
         # The seal takes the left third of the last signature.
@@ -80,7 +78,6 @@ class _Sheet(A4PdfWriter):
         self._write([*who, (time, False)], (left, top, self.w - left, self.h - top), 9, "L")
 
     def seal(self, who: list[Line], time: str) -> None:
-        """Draw the time and the seal: its picture, or else two rings around the name."""
         self._ink, side = RED, min(SEAL, self.w, self.h - CAPTION)
         left, top = self.w - side, CAPTION
         self._picture_box = (left, top, side, side)
@@ -94,7 +91,6 @@ class _Sheet(A4PdfWriter):
         self._write(who, (left + side * 0.17, top + side * 0.2, side * 0.66, side * 0.6), 9, "C")
 
     def entry(self, words: str, family: str) -> None:
-        """Write a paper's number or date."""
         self._write([(words, False)], (0, BASELINE, self.w, self.h), 13, "L", family)
 
     def _write(

@@ -1,8 +1,7 @@
 """Makes a PAdES signature in two steps, between which any key signs a few bytes.
 
-`prepare` returns those bytes, and `finish` embeds the key's signature of them. A stamp is what one
-signature field shows. A time stamp is something else: a server's proof of when it was signed.
-Proofs are the authorities' answers that a certificate is not revoked.
+`prepare` returns those bytes, and `finish` embeds the key's signature of them. A time stamp is
+something else: a server's proof of when it was signed.
 """
 
 import asyncio
@@ -106,7 +105,6 @@ def with_proofs(
 
 
 def check_time_server(settings: Settings) -> None:
-    """Get a time stamp for a made-up signature, and verify it as for a real one."""
     chain = load_chain(trial_key("").chain())
     signer = _signer(chain, b"test")
 

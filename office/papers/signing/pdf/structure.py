@@ -1,7 +1,4 @@
-"""Finds pages, widgets and signature values among the objects of a PDF.
-
-A widget is the annotation that draws a form field on a page.
-"""
+"""Finds pages, widgets and signature values among the objects of a PDF."""
 
 import re
 from collections.abc import Iterator
@@ -50,7 +47,6 @@ def area_of(owner: Any, key: str) -> float:
 
 
 def overlaps(first: Any, second: Any) -> bool:
-    """Whether two widgets of one page share some area."""
     if not (area_of(first, "/Rect") and area_of(second, "/Rect")):
         return False
     left, bottom, right, top = zip(_box(first, "/Rect"), _box(second, "/Rect"), strict=True)

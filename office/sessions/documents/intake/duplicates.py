@@ -1,8 +1,4 @@
-"""Looks among a session's files for the same text, or an earlier draft of it.
-
-Such a file is called a twin. A rendition is the PDF and the page pictures made from one uploaded
-file.
-"""
+"""Looks among a session's files for the same text, or an earlier draft of it."""
 
 from pathlib import PurePath
 
@@ -20,7 +16,12 @@ from office.sessions.documents.intake.guessing.likeness import (
     titles_agree,
 )
 from office.sessions.documents.intake.guessing.lines import lines_of
-from office.sessions.documents.intake.queue import Arrival, active_versions, in_stage, list_arrivals
+from office.sessions.documents.intake.queue import (
+    IntakeDetails,
+    active_versions,
+    in_stage,
+    list_files,
+)
 from office.sessions.documents.intake.tables import Stage, arrivals
 from office.sessions.documents.tables import pages, renditions, versions
 
@@ -41,12 +42,11 @@ class Twin(Struct, frozen=True):
 
 
 def heading_of(connection: Connection, rendition: int, name: str) -> Heading:
-    """Guess a document's facts from its first page and its file name."""
     first = select(pages.c.paragraphs).filter_by(rendition=rendition, number=1)
     return read_heading(lines_of(connection.scalar(first) or ()), name)
 
 
-def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin | None:
+def find_twin(connection: Connection, file: IntakeDetails, heading: Heading) -> Twin | None:
     """Return the most similar of the filed and waiting files.
 
     It reads much, so run it in a worker.
@@ -65,14 +65,14 @@ def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin |
     return max(twins, key=lambda twin: (twin.likeness is Likeness.SAME, twin.share), default=None)
 
 
-def current_twin(connection: Connection, file: Arrival) -> Twin | None:
+def current_twin(connection: Connection, file: IntakeDetails) -> Twin | None:
     """Return a file's twin as things stand now, since the clerk decides on files in any order.
 
     A twin that was set aside is replaced by its own twin. A later file that was filed first counts
     as a twin too.
     """
     condition = in_stage(file.session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
-    arrived = list_arrivals(connection, condition)
+    arrived = list_files(connection, condition)
     others = {other.rendition: other for other in arrived if other.id != file.id}
     result = twin = convert(file.twin, Twin | None)
     while result and twin:
@@ -96,7 +96,7 @@ def document_of(connection: Connection, session: int, twin: Twin | None) -> int 
     return next((version.document for version in connection.execute(query).all()), None)
 
 
-def _candidates(connection: Connection, file: Arrival) -> list[tuple[int, str]]:
+def _candidates(connection: Connection, file: IntakeDetails) -> list[tuple[int, str]]:
     """Return rendition and name of the few files whose first pages are most like this one's."""
     filed = select(active_versions(file.session).subquery().c.rendition)
     waiting = select(arrivals.c.rendition).filter_by(session=file.session, stage=Stage.REVIEW)
@@ -131,7 +131,6 @@ def _may_revise(first: Heading, other: Heading) -> bool:
 
 
 def _text(connection: Connection, rendition: int) -> str:
-    """Return the text of a rendition's first `COMPARED_PAGES` pages."""
     query = select(pages.c.text).filter_by(rendition=rendition).order_by(pages.c.number)
     return "\n".join(filter(None, connection.scalars(query.limit(COMPARED_PAGES))))
 

@@ -1,7 +1,6 @@
 """The black bars of a public copy, and where a phrase stands on a page.
 
-A public copy is the PDF that the public gets, with black bars over what it must not read. Positions
-are on a grid of 4096 by 4096 over the page.
+Positions are on a grid of 4096 by 4096 over the page.
 """
 
 from collections.abc import Iterator, Sequence
@@ -37,13 +36,15 @@ def parse_area(*percentages: str) -> Area:
 def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
     """Yield an area for each line of each match. Case, accents, spaces and dots do not count."""
     sought = normalize_text(phrase[:LONGEST_PHRASE]).replace(" ", "")
-    pieces = [
-        (piece, at) for at, word in enumerate(words) for piece in normalize_text(word.text).split()
+    fragments = [
+        (fragment, at)
+        for at, word in enumerate(words)
+        for fragment in normalize_text(word.text).split()
     ]
-    for start, (_, first) in enumerate(pieces):
+    for start, (_, first) in enumerate(fragments):
         read = ""
-        for piece, last in pieces[start : start + len(sought)]:
-            read += piece
+        for fragment, last in fragments[start : start + len(sought)]:
+            read += fragment
             if read == sought:
                 lines = groupby(words[first : last + 1], lambda word: word.y)
                 yield from (_padded_area(list(line)) for _, line in lines)
@@ -52,7 +53,6 @@ def find_phrase(phrase: str, words: Sequence[Word]) -> Iterator[Area]:
 
 
 def _padded_area(words: list[Word]) -> Area:
-    """Return the area that covers some words of one line, with padding."""
     x, y = max(min(word.x for word in words) - PADDING, 0), max(words[0].y - PADDING, 0)
     right = max(word.x + word.width for word in words) + PADDING
     bottom = max(word.y + word.height for word in words) + PADDING

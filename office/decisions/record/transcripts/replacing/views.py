@@ -1,8 +1,4 @@
-"""The page that previews a correction in the whole session, applies it and undoes it.
-
-A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase in
-a transcript. A batch is all that one submitted form replaced.
-"""
+"""The page that previews a correction in the whole session, applies it and undoes it."""
 
 from urllib.parse import urlencode
 
@@ -35,7 +31,6 @@ MAX_PLACES = 500  # in one preview
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the places that a correction would change, and the user's recent replacements."""
     context, fields = get_session(request), request.form or request.query
     speeches = speeches_of(account_for(request, context.number))
     old, new, correction = fields.get("old", ""), fields.get("new", ""), None
@@ -72,7 +67,6 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def submit(request: PageRequest) -> Response:
-    """Apply a correction at the ticked places, or show a new preview if it was retyped."""
     try:
         correction = parse_correction(request.form.get("old", ""), request.form.get("new", ""))
         if not _approves(request, correction):
@@ -86,7 +80,6 @@ def submit(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo one of the user's batches, and report how many places were restored."""
     batch = _batch(request, "".join(filter(str.isalnum, request.form.get("batch", ""))))
     try:
         with storage.rewording(request.site.office, request.acting_user, request.now) as connection:
@@ -117,13 +110,11 @@ def _chosen(request: PageRequest) -> set[str]:
 
 
 def _origin(request: PageRequest) -> dict[str, object]:
-    """Return the speech and the second from which the user came."""
     fields = request.form or request.query
     speech = parse_id(fields.get("speech", ""))
     return {"speech": str(speech), "at": parse_second(fields.get("at", ""))} if speech else {}
 
 
 def _redirect(request: PageRequest, **query: object) -> Response:
-    """Redirect to the preview with these parameters, keeping where the user came from."""
     path = path_of(get_session(request).number)
     return request.redirect(f"{path}/replace?{urlencode(query | _origin(request))}")

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES
 from hub.errors import UserError
-from office.decisions.record.drafting import DraftLine, Wording
+from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.minutes import margin_notes, operations, paper, word
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.queries import minutes_of
@@ -31,7 +31,9 @@ from tests.hub.record.records import everything
 from tests.office.decisions.record.accounts import account_of
 from tests.office.decisions.record.minutes.rules_helpers import minutes, taken_back
 
-COUNT = DraftLine(key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True)
+COUNT = DraftParagraph(
+    key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True
+)
 
 
 @pytest.fixture(scope="module")
@@ -67,7 +69,11 @@ def test_a_correction_is_held_against_the_journal_and_not_the_issued_text():
 def test_a_change_outlives_its_line():
     base = [Entry(replace(COUNT, key=str(n), events=(n,)), COUNT.text) for n in (1, 3)]
     found = apply_edits(base, [hand("Giữ lại")])
-    assert [(one.line.key, one.warning) for one in found] == [("1", ""), ("a", "lost"), ("3", "")]
+    assert [(one.paragraph.key, one.warning) for one in found] == [
+        ("1", ""),
+        ("a", "lost"),
+        ("3", ""),
+    ]
 
 
 def test_pasted_text_becomes_one_paragraph():
@@ -91,7 +97,7 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     blocks.insert(free[4], blocks.pop(free[2]))
     assert taken_back(office_db, account, returned)
     after = lines_of(minutes(office_db, account).entries)
-    assert [normalize_paragraph(one.paragraph) for one in after] == list(
+    assert [normalize_paragraph(one.block) for one in after] == list(
         map(normalize_paragraph, word.paragraphs_in(blocks))
     )
     assert taken_back(office_db, account, returned) == 0
@@ -99,9 +105,9 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
 
 def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, account):
     now = minutes(office_db, account)
-    entry = next(one for one in now.entries if one.line.figures and one.line.bold)
-    for words in ("", f"{entry.line.text} 3 phiếu.", f"Không {entry.line.text}"):
-        wish = operations.LineEdit(entry.line.key, Paragraph(words), entry.seen)
+    entry = next(one for one in now.entries if one.paragraph.figures and one.paragraph.bold)
+    for words in ("", f"{entry.paragraph.text} 3 phiếu.", f"Không {entry.paragraph.text}"):
+        wish = operations.LineEdit(entry.paragraph.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
             operations.save_edits(tx, now, [wish], "r")
 
@@ -113,7 +119,7 @@ def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, a
         operations.save_edits(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
         now = minutes_of(tx.connection, account, "vi")
         operations.take_back(tx, now, "hand:1", now.entries[2].seen)
-    assert [one.line.key for one in minutes(office_db, account).entries[1:3]] == [
+    assert [one.paragraph.key for one in minutes(office_db, account).entries[1:3]] == [
         "opening",
         "hand:2",
     ]
@@ -148,7 +154,7 @@ def test_the_office_words_its_own_minutes(backoffice, account):
 
     def opening():
         with backoffice.office.connect() as connection:
-            return minutes_of(connection, account, language).entries[1].line.text
+            return minutes_of(connection, account, language).entries[1].paragraph.text
 
     usual = opening()
     clerk.open(PATH)
@@ -164,7 +170,7 @@ def test_the_office_words_its_own_minutes(backoffice, account):
 
 
 def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
-    lines = {one.line.key: one.line for one in minutes(office_db, account).entries}
+    lines = {one.paragraph.key: one.paragraph for one in minutes(office_db, account).entries}
     own = [
         one.words
         for one in margin_notes.journal_of(account, lines["opening"], "vi").moments
@@ -175,7 +181,7 @@ def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
 
 def test_approval_covers_every_line_but_the_journals_count():
     def mark(**texts):
-        lines = [DraftLine(key=key, text=text, events=()) for key, text in texts.items()]
+        lines = [DraftParagraph(key=key, text=text, events=()) for key, text in texts.items()]
         return fingerprint_minutes(Entry(line, line.text) for line in lines)
 
     assert mark(a="Đạt.", journal="7") == mark(a="Đạt.", journal="8") != mark(a="Không đạt.")
@@ -185,7 +191,7 @@ def test_closed_minutes_leave_out_the_sittings_that_were_open_throughout():
     sittings = [SimpleNamespace(id="B1", private=()), SimpleNamespace(id="B2", private=("kín",))]
     closed = SimpleNamespace(export=SimpleNamespace(sittings=sittings))
     keys = ["head", "sitting:B1", "a", "sitting:B2", "b", "part:end"]
-    lines = [DraftLine(key=key, text=key, events=()) for key in keys]
+    lines = [DraftParagraph(key=key, text=key, events=()) for key in keys]
     kept = [line.key for line in of_closed_sittings(closed, lines)]
     assert kept == ["head", "sitting:B2", "b", "part:end"]
 
