@@ -14,13 +14,13 @@ from hub.auth import keys
 from hub.catalogue import text
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.copy import is_folder, without_secret
-from office.administration.admin.backups.repeating.newer import Place
+from office.administration.admin.backups.repeating.newer import DataSource
 from office.administration.admin.backups.repeating.staged import CaughtUp
 
 
-def newer_place(named: str) -> Place:
+def newer_place(named: str) -> DataSource:
     """Return the folder or database that `--newer` names. A mistyped one must not go unnoticed."""
-    place = Place(Path(named)) if is_folder(named) else Place(Path(os.devnull), named)
+    place = DataSource(Path(named)) if is_folder(named) else DataSource(Path(os.devnull), named)
     with suppress(DBAPIError):
         if place.database_url:
             with place.connect(LIVE_FILE) as connection:

@@ -21,8 +21,8 @@ from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.public.citizen_inbox import receipts
 from office.public.citizen_inbox.status import status_of_moved_case
-from office.public.submissions import store, subjects
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions import store, targets
+from office.public.submissions.targets import RequestTarget
 from office.public.submissions.tracks import Status
 from office.sessions.documents.redaction.outbound import outbound_content
 from portal.following.rendering import reporter_page
@@ -39,17 +39,17 @@ def act(request: PortalRequest) -> Response:
     """
     request.limit("answer", REQUESTS_AN_HOUR)
     typed = request.form.get("code", "")[:500]
-    target = subjects.find(request.db, request.settings, typed, in_person=False)
+    target = targets.find(request.db, request.settings, typed, in_person=False)
     if "file" in request.form:
         return _send_file(request, target)
     _say_not_done(request, target)
-    if target.kind == subjects.SUBMISSION:
+    if target.kind == targets.SUBMISSION:
         return status_page(replace(request, url="/look-up"), target.id)
     reporter = _reporter(request.db, target)
     return reporter_page(replace(request, url="/look-up"), reporter, key_in(typed))
 
 
-def _send_file(request: PortalRequest, target: RequestSubject) -> Response:
+def _send_file(request: PortalRequest, target: RequestTarget) -> Response:
     """Send the file that the form names, if the target's status page offers it."""
     steps = _status(request.db, request, target).steps
     offered = {file.digest: file for step in steps for file in step.files}
@@ -61,7 +61,7 @@ def _send_file(request: PortalRequest, target: RequestSubject) -> Response:
     return file_response(content, f"{file.title}.pdf", inline=True)
 
 
-def _say_not_done(request: PortalRequest, target: RequestSubject) -> None:
+def _say_not_done(request: PortalRequest, target: RequestTarget) -> None:
     """Record that the voters of a place deny that a petition was carried out.
 
     No remark is taken, because it would be logged for good and read by the commune. Nothing happens
@@ -80,14 +80,14 @@ def _say_not_done(request: PortalRequest, target: RequestSubject) -> None:
             voters.record(tx, petition, places[chosen.place], request.today, **verdict)
 
 
-def _status(connection: Connection, request: PortalRequest, target: RequestSubject) -> Status:
+def _status(connection: Connection, request: PortalRequest, target: RequestTarget) -> Status:
     """Return the status that a code's own page shows.
 
     For a case, that is the status of the matter it was turned into. Only its first reporter gets
     it.
     """
     language, now = request.language, request.now
-    if target.kind == subjects.SUBMISSION:
+    if target.kind == targets.SUBMISSION:
         submission = or_404(store.get(connection, target.id))
         return receipts.status_of(connection, request.settings, submission, language, now)
     reporter = _reporter(connection, target)
@@ -99,5 +99,5 @@ def _status(connection: Connection, request: PortalRequest, target: RequestSubje
     return receipts.checked_status(reader, status)
 
 
-def _reporter(connection: Connection, target: RequestSubject) -> Reporter:
+def _reporter(connection: Connection, target: RequestTarget) -> Reporter:
     return fetch_one(connection, Reporter, select(reporters).filter_by(id=target.id))

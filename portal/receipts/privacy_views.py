@@ -11,9 +11,9 @@ from office.casework.feedback.intake import CITIZEN
 from office.council.deadlines.calculator import load_deadlines
 from office.kit.changes import change
 from office.public.sender_data.queries import copy_of, copy_open_until, find_sender
-from office.public.submissions import data_requests, subjects
+from office.public.submissions import data_requests, targets
 from office.public.submissions.data_requests import LIMITS, REPLY_LIMIT, Kind, State
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions.targets import RequestTarget
 from office.public.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, clean_text
@@ -52,7 +52,7 @@ def manage_requests(request: PortalRequest) -> Response:
     typed, error = request.form.get("code", "")[:500], None
     try:
         request.limit("erasure", REQUESTS_AN_HOUR)
-        target = subjects.find(request.db, request.settings, typed, in_person=False)
+        target = targets.find(request.db, request.settings, typed, in_person=False)
     except UserError as refusal:
         return page(request, refusal)
     try:
@@ -79,7 +79,7 @@ def manage_requests(request: PortalRequest) -> Response:
     )
 
 
-def _save(request: PortalRequest, target: RequestSubject) -> None:
+def _save(request: PortalRequest, target: RequestTarget) -> None:
     """Make or withdraw a request about personal data, if the form asks for that."""
     if withdrawn := request.form.get("withdraw"):
         with change(request.office, CITIZEN, request.now) as tx:
@@ -102,7 +102,7 @@ def _read_note(request: PortalRequest) -> str:
     return note
 
 
-def _send_copy(request: PortalRequest, target: RequestSubject, code: str) -> Response:
+def _send_copy(request: PortalRequest, target: RequestTarget, code: str) -> Response:
     asked = data_requests.latest_by_kind(request.db, target.name).get(Kind.COPY)
     last_day = copy_open_until(asked) if asked else None
     sender = find_sender(request.db, request.settings, target)

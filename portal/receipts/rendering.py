@@ -8,7 +8,7 @@ from hub.errors import UserError
 from office.kit.shortcuts import or_404
 from office.kit.text import format_timestamp
 from office.public.citizen_inbox.receipts import status_of
-from office.public.submissions import data_requests, store, subjects
+from office.public.submissions import data_requests, store, targets
 from office.public.submissions.codes import current_code
 from office.public.submissions.tracks import tracks
 from office.text.privacy.reissues import reissue_times
@@ -28,7 +28,7 @@ def status_page(request: PortalRequest, submission: int, *, just_sent: bool = Fa
     stored = or_404(store.get(request.db, submission))
     track = or_404(tracks().get(stored.track))
     status = status_of(request.db, request.settings, stored, request.language, request.now)
-    name = subjects.name_of(subjects.SUBMISSION, submission)
+    name = targets.name_of(targets.SUBMISSION, submission)
     latest = data_requests.latest_by_kind(request.db, name)
     reissued = reissue_times(request.db, name)
     code = current_code(request.db, request.settings, submission)

@@ -18,7 +18,7 @@ from office.public.citizen_inbox import receipts
 from office.public.citizen_inbox.queries import is_protected
 from office.public.citizen_inbox.status import status_of_moved_case
 from office.public.citizen_inbox.trail import follow_case
-from office.public.submissions import data_requests, store, subjects
+from office.public.submissions import data_requests, store, targets
 from office.public.submissions.codes import current_code, submission_in
 from office.public.submissions.data_requests import DataRequest, Kind
 from office.public.submissions.tracks import tracks
@@ -66,7 +66,7 @@ def _arrived(request: PortalRequest) -> dict[str, Remembered]:
     for key in cookies.pending_keys(request)[-MAX_LISTED:]:
         id = store.find_by_key(request.db, key)
         # A lost phone must not learn the code that has replaced its own.
-        if id and not reissue_times(request.db, subjects.name_of(subjects.SUBMISSION, id)):
+        if id and not reissue_times(request.db, targets.name_of(targets.SUBMISSION, id)):
             code = current_code(request.db, request.settings, id)
             name = cookies.name_of(cookies.SUBMISSION, id)
             found[key] = Remembered(name, cookies.SUBMISSION, str(id), code, chosen=False)
@@ -158,7 +158,7 @@ def _submission(request: PortalRequest, item: Remembered) -> Entry | None:
         code=current_code(request.db, request.settings, submission.id),
         state=status.headline,
         latest=data_requests.latest_by_kind(
-            request.db, subjects.name_of(subjects.SUBMISSION, submission.id)
+            request.db, targets.name_of(targets.SUBMISSION, submission.id)
         ),
     )
 
@@ -187,6 +187,6 @@ def _report(request: PortalRequest, item: Remembered) -> Entry | None:
         code=format_code(case.code),
         state=moved.headline if moved else request.t(f"feedback.mark_{case.mark}"),
         latest=data_requests.latest_by_kind(
-            request.db, subjects.name_of(subjects.REPORTER, reporter.id)
+            request.db, targets.name_of(targets.REPORTER, reporter.id)
         ),
     )

@@ -5,7 +5,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from office.decisions.record.archive.outline import id_of
-from office.decisions.record.resolutions.text.pieces import mark_in
+from office.decisions.record.resolutions.text.fragments import mark_in
 from office.public.publishing.resolutions.comparison import Passage, passages, text_of
 from office.public.publishing.resolutions.shapes import (
     ANNEX,

@@ -9,8 +9,8 @@ from db.engine import write
 from hub.errors import UserError
 from office.public.subscriptions import rules, store
 from office.public.subscriptions.jobs import invite_soon
-from office.public.subscriptions.subjects import THEME, Directory, FollowedSubject, Kind
 from office.public.subscriptions.tables import Channel
+from office.public.subscriptions.topics import THEME, Directory, Kind, Topic
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, form_key, read_line
 from portal.kit.intake import UNPROVEN_TOTAL_FACTOR
@@ -90,12 +90,12 @@ def _save(request: PortalRequest) -> Channel:
     return store.channel_of(asked.address)
 
 
-def _linked(request: PortalRequest, directory: Directory) -> FollowedSubject | None:
+def _linked(request: PortalRequest, directory: Directory) -> Topic | None:
     kind, key = request.query.get("kind", ""), request.query.get("key", "")
     return directory.find(kind, key) if key else None
 
 
-def _chosen(request: PortalRequest, directory: Directory) -> list[FollowedSubject]:
+def _chosen(request: PortalRequest, directory: Directory) -> list[Topic]:
     """Return the topics that the form's fields name. At least one is required."""
     topics = []
     for field in CHOICES:

@@ -15,9 +15,9 @@ from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.public.publishing.editions import stamp
 from office.public.subscriptions import rules, store
-from office.public.subscriptions.subjects import Directory
 from office.public.subscriptions.tables import Digest, Subscriber, digests
 from office.public.subscriptions.timeline import Timelines
+from office.public.subscriptions.topics import Directory
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.portal import Portal

@@ -19,8 +19,8 @@ from hub.processor import MeetingProcessor
 from hub.record.folder import RecordLocation, verify_session
 from office.decisions.record.account import Part
 from office.decisions.record.account_builder import AccountBuilder
-from office.decisions.record.drafting.lines import Wording
 from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.drafting.wording import Wording
 from tests.hub.verifiable.council import PRESENT, Council
 
 EARLY, LATE = PRESENT[:10], PRESENT[10:50]

@@ -36,7 +36,7 @@ from office.oversight.centre.rules import Work
 from office.oversight.centre.steps import step_of
 from office.oversight.centre.work_kinds import shape_of
 from office.oversight.supervision.visits import rules as visits
-from office.papers.incoming.forms import ArrivalForm
+from office.papers.incoming.forms import ReceivedForm
 from office.sessions.members.rules import reminder_due
 from tests.office.casework.tasks.workshop import task_with
 
@@ -175,7 +175,7 @@ class DayForm(Form):
         (InstructionForm.validate_day, UNTIL),
         (CounterForm.validate_day, UNTIL),
         (EntryForm.validate_day, UNTIL),
-        (ArrivalForm.validate_arrived, UNTIL),
+        (ReceivedForm.validate_arrived, UNTIL),
     ],
 )
 def test_days_around_today_that_a_form_accepts(validate, accepted):

@@ -8,7 +8,7 @@ from office.kit.calendar_entries import Audience
 from office.kit.changes import change
 from office.planning.calendars.rules import DAY, week_of
 from office.planning.calendars.store import choose_audience, shared_entries
-from office.planning.calendars.tables import lines
+from office.planning.calendars.tables import manual_entries
 from office.public.publishing import editions
 from office.public.publishing.weeks.offers import draft_of, planned_weeks
 from office.public.publishing.weeks.public import WEEKS
@@ -31,7 +31,15 @@ def add_demo_weeks(site: Site) -> None:
         common = {"chair": "", "attendees": "Thường trực HĐND", "note": "", "people": people}
         for offset, starts, ends, title, place in LINES:
             day = monday + offset * DAY
-            tx.insert(lines, day=day, starts=starts, ends=ends, title=title, place=place, **common)
+            tx.insert(
+                manual_entries,
+                day=day,
+                starts=starts,
+                ends=ends,
+                title=title,
+                place=place,
+                **common,
+            )
     entries = shared_entries(site, monday, monday + 13 * DAY, Audience.COUNCIL)
     with change(site.office, CLERK, site.now()) as tx:
         for entry in entries:

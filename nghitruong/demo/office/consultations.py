@@ -17,7 +17,7 @@ from nghitruong.demo.office import documents, outcomes
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.texts import read_text
 from office.decisions.record.resolutions.text.extraction import extract_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.kit.changes import Change, change
 from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue

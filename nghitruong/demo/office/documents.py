@@ -22,9 +22,9 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.sessions.documents.access import select_versions
 from office.sessions.documents.intake.agenda import points_of, store_agenda
-from office.sessions.documents.intake.archives import Piece
+from office.sessions.documents.intake.archives import UploadedFile
 from office.sessions.documents.intake.operations import Delivery, admit
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.operations import Facts, add_document, add_version, issue
 from office.sessions.documents.rules import State
 from office.sessions.documents.tables import documents, openings, renditions, versions
@@ -81,12 +81,12 @@ def _typeset(job: Job[SampleArgs], sample: Sample) -> str:
 
 def _hand_in(tx: Change, args: SampleArgs, sample: Sample, digest: str) -> None:
     size = tx.connection.scalar(select(files.c.size).filter_by(digest=digest))
-    piece = Piece(f"demo/{args.next}", sample.name, size or 0, io.BytesIO())
+    piece = UploadedFile(f"demo/{args.next}", sample.name, size or 0, io.BytesIO())
     admit(tx.connection, Delivery(session=args.session), piece, digest)
     if sample.waits:
         return
-    filed = arrivals.update().filter_by(origin=piece.place).values(stage=Stage.FILED)
-    rendition = tx.connection.execute(filed.returning(arrivals.c.rendition)).scalar_one()
+    filed = intake_files.update().filter_by(origin=piece.place).values(stage=Stage.FILED)
+    rendition = tx.connection.execute(filed.returning(intake_files.c.rendition)).scalar_one()
     if sample.revises:
         earlier = tx.connection.execute(select_versions(renditions.c.name == sample.revises)).one()
         add_version(tx, earlier.document, rendition, sample.reason)

@@ -13,7 +13,7 @@ from nghitruong.demo.office.maps_tiles import AREA, LINE, POINT, Feature, archiv
 from nghitruong.demo.office.maps_villages import names_in
 from nghitruong.demo.office.registers import CLERK
 from office.council.maps.shapes import Position
-from office.council.maps.uploads import Arrival
+from office.council.maps.uploads import MapUpload
 from office.council.places.queries import gazetteer
 from office.council.places.rules import Commune
 from office.kit.changes import change
@@ -43,7 +43,7 @@ def _make_up(job: Job) -> None:
         ),
     }
     for name, content in result.items():
-        file, arrival = io.BytesIO(content), Arrival()
+        file, arrival = io.BytesIO(content), MapUpload()
         arrival.read(job, name, file, detect_type(file))
         digest = save_file(job.office, job.settings, file, job.now)
         with change(job.office, CLERK, job.now) as tx:

@@ -5,7 +5,7 @@ from hub.auth.audit import ActingUser
 from hub.web.users import Site
 from office.decisions.record.loader import account_in
 from office.decisions.record.minutes import operations
-from office.decisions.record.minutes.operations import LineEdit
+from office.decisions.record.minutes.operations import ParagraphEdit
 from office.decisions.record.minutes.queries import minutes_of
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
@@ -36,7 +36,7 @@ def _edit(job: Job[SessionArgs]) -> None:
                 None,
             )
             if entry and not entry.hand:
-                wish = LineEdit(
+                wish = ParagraphEdit(
                     entry.paragraph.key, Paragraph(f"{entry.paragraph.text} {words}"), entry.seen
                 )
                 operations.save_edits(tx, minutes, [wish], reason)

@@ -21,7 +21,7 @@ from office.oversight.proceedings.appraisals import AppraisalTarget, set_target
 from office.oversight.proceedings.drafts import (
     MeetingPaperDraft,
     load_draft,
-    save_line,
+    save_fragment,
     submit_draft,
 )
 from office.oversight.proceedings.papers import TYPES, Kind, MeetingPaperKey
@@ -82,7 +82,7 @@ def _issue(job: Job[IssueArgs]) -> None:
         with change(job.office, BY, job.now) as tx:
             draft = load(tx.connection, correct=correct)
             if paper.kind is Kind.HEARING and not draft.locked:
-                save_line(tx, draft, "venue", None if correct else WRONG_VENUE)
+                save_fragment(tx, draft, "venue", None if correct else WRONG_VENUE)
                 draft = load(tx.connection, correct=correct)
         if draft.standing is None or (correct and draft.differs):
             _issue_in_ink(job, draft)

@@ -20,7 +20,7 @@ from office.decisions.record.resolutions.submission import submit_items
 from office.decisions.record.resolutions.sync import account_of, follow
 from office.decisions.record.resolutions.tables import relations
 from office.decisions.record.resolutions.text.final_text import Edit
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.decisions.record.resolutions.voted_draft import VotedDraft
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue

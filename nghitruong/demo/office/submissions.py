@@ -7,7 +7,7 @@ from office.casework.feedback.intake import CITIZEN
 from office.casework.feedback.rules import State
 from office.casework.feedback.tables import cases, reporters
 from office.kit.changes import change
-from office.public.submissions import data_requests, subjects
+from office.public.submissions import data_requests, targets
 from office.public.submissions.data_requests import Kind
 
 NOTES = {
@@ -21,9 +21,9 @@ def add_demo_data(site: Site) -> None:
     answered = select(reporters.c.id).join(cases).where(cases.c.state == State.ANSWERED)
     first = answered.where(reporters.c.decides).order_by(reporters.c.id).limit(len(NOTES))
     with change(site.office, CITIZEN, site.now()) as tx:
-        names = [subjects.name_of(subjects.REPORTER, id) for id in tx.connection.scalars(first)]
+        names = [targets.name_of(targets.REPORTER, id) for id in tx.connection.scalars(first)]
         for subject, kind in zip(
-            subjects.load_all(tx.connection, names).values(), NOTES, strict=False
+            targets.load_all(tx.connection, names).values(), NOTES, strict=False
         ):
             id = data_requests.ask(tx, subject, kind, in_person=False)
             if NOTES[kind]:

@@ -5,7 +5,7 @@ from hub.web.users import Site
 from nghitruong.demo.zalo import APP
 from office.council.places.queries import commune_names
 from office.public.subscriptions import store
-from office.public.subscriptions.subjects import FollowedSubject, Kind
+from office.public.subscriptions.topics import Kind, Topic
 
 
 def add_demo_data(site: Site) -> None:
@@ -14,14 +14,14 @@ def add_demo_data(site: Site) -> None:
         return
     key = store.key_of(settings)
     with write(site.office) as connection:
-        communes = [FollowedSubject(Kind.COMMUNE, str(id)) for id in commune_names(connection)]
+        communes = [Topic(Kind.COMMUNE, str(id)) for id in commune_names(connection)]
         followers = {
-            "0900000001": [FollowedSubject(Kind.WORDS, "nước"), *communes[:1]],
+            "0900000001": [Topic(Kind.WORDS, "nước"), *communes[:1]],
             "0900000002": [
-                FollowedSubject(Kind.CATEGORY, "sessions"),
-                FollowedSubject(Kind.FIELD, "Y tế"),
+                Topic(Kind.CATEGORY, "sessions"),
+                Topic(Kind.FIELD, "Y tế"),
             ],
-            "0900000003": [FollowedSubject(Kind.CATEGORY, "notices"), *communes[1:3]],
+            "0900000003": [Topic(Kind.CATEGORY, "notices"), *communes[1:3]],
         }
         for phone, subjects in followers.items():
             request = store.Request(form_key="", address=phone, topics=subjects, language="vi")

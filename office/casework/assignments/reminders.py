@@ -23,12 +23,12 @@ from office.casework.assignments.rules import CLOCK_LEAP, counts_as_sent, escala
 from office.council.deadlines.calculator import load_deadlines
 from office.council.deadlines.reminder_days import step_due
 from office.council.deadlines.rules import Works, last_day, reminder_day
+from office.kit.batching import in_batches
 from office.kit.database.records import Record, fetch_all
 from office.kit.jobs import Job, JobKind
 from office.kit.jobs.queue import run_now
 from office.kit.notices import notify
 from office.kit.notices.rules import late_reminder_day
-from office.kit.pieces import pieces
 from office.kit.tabular.cells import format_value
 from office.kit.text import gist
 
@@ -191,7 +191,7 @@ def _run(job: Job) -> None:
 def _remind_in_batches(job: Job, kind: Reminders, subjects: list[Any]) -> None:
     """Send the reminders of some subjects in short transactions, so that others can write."""
     done = 0
-    for piece in pieces(batched(subjects, BATCH_SIZE, strict=False)):
+    for piece in in_batches(batched(subjects, BATCH_SIZE, strict=False)):
         job.progress(done, len(subjects))
         with write(job.office) as connection:
             for batch in piece:

@@ -10,7 +10,7 @@ from datetime import date
 
 from sqlalchemy import Connection, select
 
-from office.casework.petitions.usual_fields import subjects
+from office.casework.petitions.usual_fields import list_fields
 from office.council.places.queries import gazetteer
 from office.kit.council.profile import current_profile
 from office.kit.council.workspace import (
@@ -49,7 +49,7 @@ class Directory:
         self._bodies = {
             body_key(name): row for name, row in self.short_names.items()
         } | self._bodies
-        self.fields = {normalize_text(field.name): field for field in subjects(connection)}
+        self.fields = {normalize_text(field.name): field for field in list_fields(connection)}
 
     def place(self, raw_value: str, day: date, district: str = "") -> Values:
         commune = self.places.find(raw_value, day, district)

@@ -50,7 +50,7 @@ def is_untouched(connection: Connection) -> bool:
     return connection.scalar(logged.limit(1)) is None
 
 
-def subjects(connection: Connection) -> list[PolicyField]:
+def list_fields(connection: Connection) -> list[PolicyField]:
     """Return the council's own fields, or the built-in ones if it has never stored any."""
     columns = select(*fields.c[PolicyField.__struct_fields__]).order_by(fields.c.id)
     stored = [PolicyField(*row) for row in connection.execute(columns)]

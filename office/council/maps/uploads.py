@@ -25,7 +25,7 @@ OUTLINES_MB = 50
 NAMED_FAULTS = 200
 
 
-class Arrival:
+class MapUpload:
     """An uploaded file. It is read outside any transaction, and then stored with `keep`."""
 
     def __init__(self) -> None:
@@ -94,7 +94,7 @@ def _rows(result: dict[int, Rings]) -> list[dict[str, Any]]:
 
 
 def _take_in(job: Job[UploadArgs]) -> Outcome | None:
-    upload = Arrival()
+    upload = MapUpload()
     return upload_job(TAKE_IN.name, upload.receive, upload.screen).run(job)
 
 

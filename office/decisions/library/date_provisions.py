@@ -23,8 +23,8 @@ from office.decisions.record.life.matching import law_name
 from office.decisions.record.life.redating import ABOUT_TIME, DateProvision, DateReading, Rewording
 from office.decisions.record.life.rules import ENDS, STARTS
 from office.decisions.record.life.tables import date_provisions
+from office.decisions.record.resolutions.text.fragments import mark_in
 from office.decisions.record.resolutions.text.orders import Verb
-from office.decisions.record.resolutions.text.pieces import mark_in
 from office.sessions.documents.compare.clauses import Place
 
 _MAY_DATE = re.compile(

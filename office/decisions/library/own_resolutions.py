@@ -34,7 +34,7 @@ from office.decisions.record.life.rules import AMENDS, BASED_ON, REPEALS
 from office.decisions.record.life.tables import own_readings
 from office.decisions.record.resolutions.store import KEPT
 from office.decisions.record.resolutions.tables import relations, resolutions, texts
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.changes import Change, change
 from office.kit.jobs import Job
 from office.papers.outgoing.operations import State
@@ -89,7 +89,7 @@ def official_sections(official: Official) -> list[Section]:
 
 def _paragraphs(blocks: Iterable[Block]) -> list[str]:
     """Return the lines of text in a document's blocks, without empty ones."""
-    return [line for block in blocks for line in Piece("", block).text.splitlines() if line]
+    return [line for block in blocks for line in Fragment("", block).text.splitlines() if line]
 
 
 def _read(connection: Connection, id: int) -> ParsedAct | None:

@@ -10,7 +10,7 @@ from office.decisions.library.sections import Section
 from office.decisions.record.life.redating import ABOUT_TIME
 from office.decisions.record.life.relation import Relation
 from office.decisions.record.life.rules import AMENDS
-from office.decisions.record.resolutions.text.pieces import Piece, mark_in, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, mark_in, units_of
 from office.sessions.documents.compare.clauses import Place
 from office.sessions.documents.compare.quotations import quoted_positions
 from office.text.official.document import Paragraph
@@ -106,7 +106,7 @@ def _in_section(
     """Yield a section's unquoted paragraphs that fit, shortened for display."""
     lines = section.paragraphs
     quoted = quoted_positions(lines)
-    units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])
+    units = units_of([Fragment(str(at), Paragraph(line)) for at, line in enumerate(lines)])
     for at, unit in enumerate(units.values()):
         place = Place(section.article, *unit.place[1:]) if section.article else Place()
         if at in quoted or not fits(lines[at], place):

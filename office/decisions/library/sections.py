@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from office.decisions.library.reading.contents import contents_positions
 from office.decisions.library.reading.paragraphs import standard_heading
-from office.decisions.record.resolutions.text.pieces import ENACTED, mark_in
+from office.decisions.record.resolutions.text.fragments import ENACTED, mark_in
 from office.sessions.documents.compare.quotations import follows, quoted_positions
 
 MOST_TITLE_LINES = 8  # of a part, its chapter and its section together

@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import asdict, replace
 
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.text.privacy.private_details import mask_private
 
 REASONS = ("reason", "repeat_reason")

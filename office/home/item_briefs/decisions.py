@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from office.decisions.record.resolutions.text.pieces import ENACTED
+from office.decisions.record.resolutions.text.fragments import ENACTED
 from office.home.item_briefs.paragraphs import UNNUMBERED, Paragraph
 from office.home.item_briefs.quotations import Extract, Quotation, article_of, clause_at, quote
 

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from office.decisions.record.resolutions.text.pieces import ENACTED
+from office.decisions.record.resolutions.text.fragments import ENACTED
 from office.sessions.documents.compare.clauses import ARTICLE_MARK, POINT_MARK
 from office.sessions.documents.compare.quotations import quoted_positions
 from office.sessions.documents.compare.reflow import Pages

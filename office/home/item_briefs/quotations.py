@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from office.decisions.record.resolutions.text.pieces import ENACTED
+from office.decisions.record.resolutions.text.fragments import ENACTED
 from office.home.item_briefs.paragraphs import (
     ARTICLE,
     BULLET,

@@ -10,6 +10,7 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from office.kit.batching import in_batches
 from office.kit.changes import Change, change, history
 from office.kit.database import rows
 from office.kit.database.migrate import load_metadata
@@ -26,7 +27,6 @@ from office.kit.files.tables import (
 )
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
-from office.kit.pieces import pieces
 
 UPLOAD_RETENTION = 3 * DAY  # over a weekend
 UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored
@@ -115,7 +115,7 @@ def _remove_attachments(job: Job) -> None:
         orphaned = (_is_orphan(tables[name]) for name in names & tables.keys())
         unused = select(attachments).where(or_(attachments.c.removed_at < before, *orphaned))
         ids = connection.scalars(unused.with_only_columns(attachments.c.id)).all()
-    for batch in pieces(ids):
+    for batch in in_batches(ids):
         job.progress(0, 0)
         with change(job.office, ActingUser("hub", ""), job.now) as tx:
             for id in batch:

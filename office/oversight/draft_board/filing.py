@@ -24,7 +24,7 @@ from office.oversight.draft_board.queries import IS_FILED, BoardDraft, StoredDra
 from office.oversight.draft_board.rules import LIMITS, Duty, file_kinds, main_kind
 from office.papers.paperwork.drafts import say
 from office.sessions.documents.access import select_versions
-from office.sessions.documents.intake.archives import Piece
+from office.sessions.documents.intake.archives import UploadedFile
 from office.sessions.documents.intake.guessing.heading import read_heading, title_of_file
 from office.sessions.documents.intake.operations import Delivery, take
 from office.sessions.documents.operations import Facts, add_document, add_version, address
@@ -168,7 +168,7 @@ def _unpack(job: Job[UnpackArgs]) -> None:
     delivery = Delivery(session=job.args.session, item=job.args.item, owner=job.args.owner)
     for file in (file for file in files if file.id == job.args.attachment):
         content = io.BytesIO(read_stored_file(job.settings, file.file))
-        whole = Piece(f"attachment/{file.id}", file.name, file.size, content)
+        whole = UploadedFile(f"attachment/{file.id}", file.name, file.size, content)
         take(job.office, job.settings, delivery, whole)
 
 

@@ -32,7 +32,7 @@ from office.papers.incoming.tables import incoming
 from office.papers.outgoing.tables import OutgoingPaper, outgoing
 from office.papers.paperwork.secrecy import withhold_paper
 from office.papers.registers.books import IN
-from office.sessions.documents.intake.archives import Piece
+from office.sessions.documents.intake.archives import UploadedFile
 from office.sessions.documents.pipeline.traces import NO_NAME
 
 
@@ -73,7 +73,7 @@ def add_to_library(request: PageRequest) -> Response:
         file = or_404(connection.execute(chosen).first())
         earlier = queued_files.delete().filter_by(origin=_origin(file.id))
         connection.execute(earlier.where(queued_files.c.state != WAITING))
-        piece = Piece(_origin(file.id), file.name, 0, BytesIO())
+        piece = UploadedFile(_origin(file.id), file.name, 0, BytesIO())
         add_to_queue(connection, request.acting_user, piece, file.file)
     return request.redirect(f"{IN}/{paper}")
 

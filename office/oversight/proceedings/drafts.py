@@ -380,7 +380,7 @@ def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
     ]
 
 
-def save_line(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None) -> None:
+def save_fragment(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None) -> None:
     """Store a clerk's words for a fragment, or with None restore the record's words."""
     paper = draft.paper
     fragment = or_404(draft.originals.get(key))

@@ -14,7 +14,7 @@ from hub.meeting.state.host_state import NoteKind
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.oversight.proceedings.corrections import PREFIX
-from office.oversight.proceedings.drafts import MeetingPaperDraft, save_line
+from office.oversight.proceedings.drafts import MeetingPaperDraft, save_fragment
 from office.oversight.proceedings.review import paragraphs_of, require_consistent_terms
 from office.oversight.proceedings.wording import Fragment
 from office.papers.paperwork.answers import NEW_TASK, Answers, FieldKey
@@ -45,7 +45,7 @@ class MeetingWordTarget(WordTarget):
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
         if taken.title:
-            save_line(tx, self.draft, "title", taken.title)
+            save_fragment(tx, self.draft, "title", taken.title)
         values = {"recipients": taken.recipients} if taken.recipients else {}
         upload = encode_body(taken.blocks, self.draft.proposed)
         store_text(tx.connection, self.draft.subject, upload=upload, **values)
@@ -72,7 +72,7 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
     for note in (note for note in after.duties if note.id in asked):
         require_consistent_terms(note, after.known_bodies)
     if comparison.restores_title(restored):
-        save_line(tx, before, "title", None)
+        save_fragment(tx, before, "title", None)
     if before.upload:
         body = follow_record(comparison.restored_body(restored), before.proposed, after.proposed)
         store_text(tx.connection, before.subject, upload=encode_body(body, after.proposed))
@@ -100,7 +100,7 @@ def _restore_lines(tx: Change, draft: MeetingPaperDraft, ids: Collection[str]) -
             at = places[0] if places else 0
             restored = [*others[:at], *from_record, *others[at:]]
         if restored != paragraphs:
-            save_line(
+            save_fragment(
                 tx, draft, fragment.key, None if restored == original else "\n".join(restored)
             )
 

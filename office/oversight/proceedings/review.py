@@ -15,7 +15,7 @@ from office.oversight.proceedings.corrections import PREFIX
 from office.oversight.proceedings.wording import Fragment, printed_fragments
 from office.papers.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.papers.paperwork.drafts import RecordField
-from office.papers.paperwork.facts import RecordLine, Rule
+from office.papers.paperwork.facts import RecordBlock, Rule
 from office.papers.paperwork.tokens import tokenize
 from office.text.official.document import Block, Paragraph
 from office.text.official.marks import plain_text
@@ -35,7 +35,7 @@ def body_of(fragments: Sequence[Fragment]) -> list[Block]:
     ]
 
 
-def record_blocks(fragments: Sequence[Fragment], notes: Iterable[Note]) -> list[RecordLine]:
+def record_blocks(fragments: Sequence[Fragment], notes: Iterable[Note]) -> list[RecordBlock]:
     """Return a paper's printed paragraphs, each with the rule for how far it may be changed."""
     remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
 
@@ -49,7 +49,7 @@ def record_blocks(fragments: Sequence[Fragment], notes: Iterable[Note]) -> list[
         return Rule.RECORD if quotes_a_change else Rule.TEXT
 
     return [
-        RecordLine(block, rule_of(fragment))
+        RecordBlock(block, rule_of(fragment))
         for fragment in printed_fragments(fragments[1:])
         for block in paragraphs_of(fragment)
     ]

@@ -39,7 +39,7 @@ from office.oversight.proceedings.drafts import (
     BINDING,
     MeetingPaperDraft,
     load_draft,
-    save_line,
+    save_fragment,
     subject_of,
     submit_draft,
 )
@@ -300,7 +300,7 @@ def _save_line(request: PageRequest, context: SessionContext, source: DraftSourc
     def work(tx: Change) -> bool:
         draft = source.draft(tx.connection)
         require_unchanged(request, next((line for line in draft.lines if line.key == key), None))
-        save_line(tx, draft, key, None if "restore" in form else form.get("text", ""))
+        save_fragment(tx, draft, key, None if "restore" in form else form.get("text", ""))
         return True
 
     run_idempotent(request, work)

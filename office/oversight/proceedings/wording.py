@@ -18,7 +18,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.record.shapes import ItemRecord
 from office.decisions.record.account import Account, substitutes_at, to_local_time
 from office.decisions.record.drafting import boxes, floor, sittings, votes
-from office.decisions.record.drafting.lines import (
+from office.decisions.record.drafting.wording import (
     SpeechText,
     Wording,
     as_clause,
@@ -325,9 +325,9 @@ class Writer:
 
     def _events(self) -> list[Fragment]:
         drafted = (
-            *floor.lines(self.account, WORDING, self.speech_texts),
-            *boxes.lines(self.account, WORDING),
-            *votes.lines(self.account, WORDING),
+            *floor.paragraphs(self.account, WORDING, self.speech_texts),
+            *boxes.paragraphs(self.account, WORDING),
+            *votes.paragraphs(self.account, WORDING),
             *sittings.interruptions(self.account, WORDING),
         )
         speeches = dict(self._speeches())

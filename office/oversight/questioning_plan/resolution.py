@@ -18,7 +18,7 @@ from hub.meeting.votes.effective_results import draft_decided
 from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line
 from office.decisions.record.resolutions.decided import title_in
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.kit.changes import Change, change
 from office.kit.database.records import Record, fetch_all
 from office.kit.fingerprints import fingerprint_of

@@ -47,7 +47,7 @@ class SerialField(TextField):
         raise Invalid(self, "incoming.serial_unreadable")
 
 
-class ArrivalForm(Form):
+class ReceivedForm(Form):
     """Checks that a paper did not arrive in the future, or before its own date."""
 
     today: date | None = None
@@ -61,7 +61,7 @@ class ArrivalForm(Form):
             raise Invalid(field, "incoming.dated_later")
 
 
-class PaperForm(ArrivalForm):
+class PaperForm(ReceivedForm):
     sender = TextField("incoming.sender", required=True, width=6)
     notation = NotationField("incoming.notation")
     dated = DateField("incoming.dated")
@@ -91,7 +91,7 @@ class PaperForm(ArrivalForm):
             raise Invalid(field, "incoming.other_year", year=(stored or today).year)
 
 
-class BookForm(ArrivalForm):
+class BookForm(ReceivedForm):
     serial = SerialField("incoming.serial", required=True)
     arrived = DateField("incoming.arrived", required=True)
     sender = TextField("incoming.sender", required=True)

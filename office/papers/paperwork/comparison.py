@@ -11,7 +11,7 @@ from itertools import zip_longest
 from msgspec import Struct
 
 from office.kit.fingerprints import fingerprint_of
-from office.papers.paperwork.facts import RecordLine, Rule, facts_in
+from office.papers.paperwork.facts import RecordBlock, Rule, facts_in
 from office.papers.paperwork.pairing import between, likeness, similar_pairs
 from office.papers.paperwork.rewording import Severity, gives_work, judge, kinds_named
 from office.papers.paperwork.tokens import (
@@ -62,7 +62,7 @@ class _Group:
 
 @dataclass(frozen=True)
 class Comparison:
-    record: Sequence[RecordLine]
+    record: Sequence[RecordBlock]
     body: Sequence[Block]
     titles: tuple[str, str] = ("", "")  # the record's and the written one
     recipients: tuple[Sequence[str], Sequence[str]] = ((), ())  # likewise
@@ -72,7 +72,7 @@ class Comparison:
     asks_about_work: bool = True  # False if tasks are made from the issued words themselves
     recommends: bool = False  # as a report does, whose "đề nghị" gives nobody work
     tasks_stay: bool = False  # the record is issued words, whose tasks do not follow a correction
-    unchanged: Sequence[RecordLine] = ()  # printed too, but not in `body`
+    unchanged: Sequence[RecordBlock] = ()  # printed too, but not in `body`
 
     @cached_property
     def differences(self) -> list[Difference]:
@@ -123,7 +123,7 @@ class Comparison:
         recorded, written = self.titles
         if keys_of(recorded) == keys_of(written):
             return
-        severity = self._judge_changed([RecordLine(Paragraph(recorded), Rule.TEXT)], written)
+        severity = self._judge_changed([RecordBlock(Paragraph(recorded), Rule.TEXT)], written)
         was, now = _specifics(recorded), _specifics(written)
         strangers = people_in(written) - people_in(recorded) - self._people_voted_on
         if self._people_voted_on and strangers:
@@ -242,7 +242,7 @@ class Comparison:
         restored = tuple(line.block for line in lines)
         return Difference(severity, recorded, written, start=group.start, end=end, blocks=restored)
 
-    def _judge_changed(self, lines: Sequence[RecordLine], written: str) -> Severity:
+    def _judge_changed(self, lines: Sequence[RecordBlock], written: str) -> Severity:
         """Return how serious it is that these lines of the record were reworded as `written`."""
         recorded, is_text = " ".join(line.text for line in lines), lines[0].rule is Rule.TEXT
         if isinstance(display_block(lines[0].block), Picture) and not is_text:

@@ -37,7 +37,7 @@ class Rule(IntEnum):
     COUNT = auto()  # counts, verdicts and people that cannot be changed at all
 
 
-class RecordLine(Struct, frozen=True):
+class RecordBlock(Struct, frozen=True):
     """A block of a paper as the record words it."""
 
     block: Block
@@ -59,7 +59,7 @@ class _Sentence(NamedTuple):
     placeholders: tuple[str, ...]
 
 
-def facts_in(line: RecordLine, tokens: Sequence[Token], quoted: Iterable[str]) -> list[Fact]:
+def facts_in(line: RecordBlock, tokens: Sequence[Token], quoted: Iterable[str]) -> list[Fact]:
     """Return a line's facts. `quoted` are words that its module knows to be the record's."""
     facts = list(_quotations([token.key for token in tokens], quoted))
     block, is_text = display_block(line.block), line.rule is Rule.TEXT

@@ -22,7 +22,7 @@ from office.papers.paperwork import corrections, store
 from office.papers.paperwork.answers import Answers, decode_answers
 from office.papers.paperwork.comparison import Comparison
 from office.papers.paperwork.drafts import FACTS_HERE, PaperDraft, load_draft, paper_path, say
-from office.papers.paperwork.facts import RecordLine, Rule
+from office.papers.paperwork.facts import RecordBlock, Rule
 from office.papers.paperwork.review import Review
 from office.papers.paperwork.secrecy import is_withheld
 from office.papers.paperwork.store import Edition, StoredText
@@ -166,7 +166,7 @@ class AssembledPaper:
         if draft.settled or self.withheld or not self.words_kept:
             return Comparison((), ())
         if self.tasks_from is not None:
-            record = [RecordLine(block, Rule.TEXT) for block in self.tasks_from]
+            record = [RecordBlock(block, Rule.TEXT) for block in self.tasks_from]
             return Comparison(record, self.body, tasks_stay=True)
         facts, text = self._words()
         lines = self._record_lines(self.proposed, self._worded(facts, ""))
@@ -187,7 +187,7 @@ class AssembledPaper:
             unchanged=() if self.upload else [line for line in lines if line.rule is not Rule.TEXT],
         )
 
-    def _record_lines(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordLine]:
+    def _record_lines(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordBlock]:
         """Pair each block with the rule for how far it may be changed."""
         marked = {
             Rule.RECORD: facts,
@@ -195,7 +195,7 @@ class AssembledPaper:
             Rule.COUNT: blocks_of(self.draft.counts),
         }
         rules = {plain_text(block): rule for rule, covered in marked.items() for block in covered}
-        return [RecordLine(block, rules.get(plain_text(block), Rule.TEXT)) for block in blocks]
+        return [RecordBlock(block, rules.get(plain_text(block), Rule.TEXT)) for block in blocks]
 
     @cached_property
     def official(self) -> Official:

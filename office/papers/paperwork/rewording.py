@@ -10,7 +10,7 @@ from difflib import SequenceMatcher
 from enum import IntEnum, auto
 
 from office.kit.tabular.words import canonical_words
-from office.papers.paperwork.facts import Fact, RecordLine, Rule, facts_in
+from office.papers.paperwork.facts import Fact, RecordBlock, Rule, facts_in
 from office.papers.paperwork.tokens import (
     BLANK,
     NEGATIONS,
@@ -110,7 +110,7 @@ def _counts(line: str) -> list[str]:
     ]
 
 
-def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> Severity:
+def judge(lines: Sequence[RecordBlock], written: str, quoted: Iterable[str]) -> Severity:
     """Return how serious it is that `written` stands for these lines. It is empty if removed."""
     recorded, rule = "\n".join(line.text for line in lines), max(line.rule for line in lines)
     if rule is Rule.VOTED:
@@ -155,7 +155,7 @@ def _kept_places(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
 class _Rewording:
     """The word-by-word difference between lines of the record and what was written for them."""
 
-    def __init__(self, lines: Sequence[RecordLine], written: str, quoted: list[str]) -> None:
+    def __init__(self, lines: Sequence[RecordBlock], written: str, quoted: list[str]) -> None:
         self.old: list[Token] = []
         self.facts: list[Fact] = []
         for line in lines:

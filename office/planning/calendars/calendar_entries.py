@@ -28,7 +28,7 @@ from office.kit.search.sources import joined
 from office.planning.calendars.paths import LINES, PATH, home_of
 from office.planning.calendars.permissions import KEEP
 from office.planning.calendars.rules import DAY, overlaps
-from office.planning.calendars.tables import ManualEntry, lines
+from office.planning.calendars.tables import ManualEntry, manual_entries
 from office.planning.convening.tables import issues
 from office.planning.invitations.calendar_file import event_key
 from office.planning.invitations.paths import MEETINGS, OWN
@@ -223,9 +223,9 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
 
 def _manual_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
     keeps = may(query.actor, KEEP, None)
-    last_day = func.coalesce(lines.c.last_day, lines.c.day)
-    in_period = select(lines, version_column(lines)).where(
-        lines.c.day <= query.last, last_day >= query.first
+    last_day = func.coalesce(manual_entries.c.last_day, manual_entries.c.day)
+    in_period = select(manual_entries, version_column(manual_entries)).where(
+        manual_entries.c.day <= query.last, last_day >= query.first
     )
     for manual in fetch_all(connection, VersionedEntry, in_period):
         mine = query.actor.person in manual.people

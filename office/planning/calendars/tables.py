@@ -10,7 +10,7 @@ from office.kit.derived_columns import text_columns
 from office.kit.doubles import listed_once
 from office.kit.subscriptions import subscription_table
 
-lines = Table(
+manual_entries = Table(
     "calendar_line",
     office,
     Column("id", Integer, primary_key=True),
@@ -26,7 +26,7 @@ lines = Table(
 class ManualEntry(Record, frozen=True):
     """An entry that the Office has added to the weekly schedule by hand."""
 
-    stored_in = lines
+    stored_in = manual_entries
 
     id: int
     day: date

@@ -23,7 +23,7 @@ from office.planning.calendars.calendar_entries import manual_key
 from office.planning.calendars.papers import weekly_schedule
 from office.planning.calendars.paths import PATH
 from office.planning.calendars.rules import week_of, wording_of
-from office.planning.calendars.tables import ManualEntry, lines
+from office.planning.calendars.tables import ManualEntry, manual_entries
 from office.planning.calendars.views import AUDIENCES, all_entries, calendar, requested_day
 from office.sessions.meetings.queries import list_bodies
 from office.sessions.members.rules import roster_of
@@ -112,9 +112,9 @@ def edit_entry(request: PageRequest) -> Response:
 
     def save(tx: Change, form: EntryForm) -> int:
         if stored := _get_manual_entry(tx.connection, request):
-            tx.update(lines, stored.id, **form.data)
+            tx.update(manual_entries, stored.id, **form.data)
         else:
-            tx.insert(lines, **form.data)
+            tx.insert(manual_entries, **form.data)
         return int(form.day.data.toordinal())
 
     if day := save_form(request, build, save):
@@ -129,7 +129,7 @@ def remove_entry(request: PageRequest) -> Response:
     def work(tx: Change) -> str:
         stored = get_or_404(tx.connection, ManualEntry, parse_id(request.path["id"]))
         store.forget_choice(tx, manual_key(stored.id))
-        tx.delete(lines, stored.id)
+        tx.delete(manual_entries, stored.id)
         return str(stored.day)
 
     return request.redirect(f"{PATH}?day={run_idempotent(request, work)}&saved")

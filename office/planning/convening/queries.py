@@ -21,7 +21,7 @@ from office.papers.outgoing.tables import outgoing
 from office.papers.paperwork.store import with_corrections
 from office.papers.registers.notation import number_key
 from office.planning.convening.rules import (
-    AgendaLine,
+    AgendaEntry,
     Details,
     Event,
     Summons,
@@ -100,7 +100,7 @@ def on_paper(connection: Connection, session: int) -> set[str]:
     return set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
 
 
-def agenda_of(connection: Connection, session: int, meeting: Meeting) -> tuple[AgendaLine, ...]:
+def agenda_of(connection: Connection, session: int, meeting: Meeting) -> tuple[AgendaEntry, ...]:
     """Return a session's agenda with its secret items masked."""
     return agenda_entries(meeting, on_paper(connection, session))
 

@@ -17,7 +17,7 @@ from hub.meeting.state.meeting import Meeting
 COLUMN_WIDTHS = {1: (165,), 2: (15, 150), 3: (15, 100, 50)}
 
 
-class AgendaLine(Struct, frozen=True, kw_only=True):
+class AgendaEntry(Struct, frozen=True, kw_only=True):
     """An agenda item under the number that the hall's screens give it."""
 
     item: str
@@ -74,7 +74,7 @@ class Summons(Struct, frozen=True, kw_only=True):
     mark: str  # of a rehearsal or demonstration
     details: Details
     events: tuple[Event, ...]
-    lines: tuple[AgendaLine, ...]
+    lines: tuple[AgendaEntry, ...]
     template: str | None = None
     wording: Wording | None = None  # takes the template's place
 
@@ -98,7 +98,7 @@ class Summons(Struct, frozen=True, kw_only=True):
         entries = _masked(self.lines, secret)
         return self if entries == self.lines else replace(self, lines=entries, wording=None)
 
-    def by_event(self) -> list[tuple[Event | None, list[AgendaLine]]]:
+    def by_event(self) -> list[tuple[Event | None, list[AgendaEntry]]]:
         """Return each sitting with its items, and last those of no dated sitting."""
         dated = {event.id for event in self.events}
         rest = [entry for entry in self.lines if entry.sitting not in dated]
@@ -125,12 +125,12 @@ def post_of(title: str) -> str:
     return "Phó Chủ tịch" if re.search(r"(?i)phó chủ tịch|\bPCT\b", title) else ""
 
 
-def agenda_entries(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...]:
+def agenda_entries(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaEntry, ...]:
     """Return the agenda for use outside the hall: no dropped items, and secret ones masked."""
     known = without_any_closed_period(meeting).items
     unnamed = (key for key, item in known.items() if item.title == UNNAMED)
     entries = (
-        AgendaLine(
+        AgendaEntry(
             item=item.id,
             number=number,
             sitting=item.sitting,
@@ -169,7 +169,7 @@ def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
 
 
 def readiness(
-    entry: AgendaLine,
+    entry: AgendaEntry,
     issued: int,
     total: int,
     days_late: int | None,
@@ -194,11 +194,13 @@ def readiness(
     return "unissued" if issued < total else "missing"
 
 
-def _masked(entries: Iterable[AgendaLine], secret: Iterable[str | None]) -> tuple[AgendaLine, ...]:
+def _masked(
+    entries: Iterable[AgendaEntry], secret: Iterable[str | None]
+) -> tuple[AgendaEntry, ...]:
     """Leave only number and sitting of each secret item, and of its parts."""
     hidden = set(secret) - {None}
     return tuple(
-        AgendaLine(item=entry.item, number=entry.number, sitting=entry.sitting, secret=True)
+        AgendaEntry(item=entry.item, number=entry.number, sitting=entry.sitting, secret=True)
         if hidden & {entry.item, entry.parent}
         else entry
         for entry in entries

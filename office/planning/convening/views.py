@@ -34,9 +34,9 @@ from office.planning.convening.paper import (
     usual_text,
 )
 from office.planning.convening.placeholders import event_heading, fill, values_of
-from office.planning.convening.rules import AgendaLine, Summons, events_of, readiness
+from office.planning.convening.rules import AgendaEntry, Summons, events_of, readiness
 from office.planning.convening.session_deadlines import documents_due, notice_due
-from office.sessions.documents.dossiers.folders import Folder, folders_of, papers_in, partly_sent
+from office.sessions.documents.dossiers.folders import Folder, documents_in, folders_of, partly_sent
 from office.sessions.documents.dossiers.paths import widen_path
 from office.sessions.members.mail import Delivery, Mailing, addresses
 from office.sessions.members.rules import Delegate, roster_of
@@ -49,7 +49,7 @@ BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class ItemStatus(NamedTuple):
-    entry: AgendaLine
+    entry: AgendaEntry
     day: date | None
     issued: int
     total: int
@@ -288,7 +288,7 @@ def _before_sending(
     due = documents_due(request.db, context.meeting, opening).day
     late = None if has_begun(context.meeting) else (today - due).days
     folders = folders_of(request.db, request, context)
-    partly = partly_sent(papers_in(folders))
+    partly = partly_sent(documents_in(folders))
     excerpt = summons.wording.text.splitlines()[:2] if summons.wording else customs.excerpt
     notice = paper_of(request.db, context.number, summons)
     return {

@@ -30,9 +30,9 @@ from office.public.citizen_inbox.mentions import Mask, mask_matter, texts_of
 from office.public.citizen_inbox.quotations import quotations_of
 from office.public.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.public.publishing.tables import editions
-from office.public.submissions import data_requests, subjects
-from office.public.submissions.subjects import REPORTER, SUBMISSION
+from office.public.submissions import data_requests, targets
 from office.public.submissions.tables import erasure_requests
+from office.public.submissions.targets import REPORTER, SUBMISSION
 from office.text.privacy.detection import flagged_kinds
 from office.text.privacy.readers import Reader
 from office.text.privacy.redaction import Writer, names_of
@@ -155,7 +155,7 @@ def _mend_earlier_erasures(job: Job) -> None:
             data_request = data_requests.get(tx.connection, id)
             own = Part.SUBMISSION if data_request.subject.startswith(SUBMISSION) else Part.WORDS
             more = [UNKNOWN]
-            if subject := subjects.load(tx.connection, data_request.subject):
+            if subject := targets.load(tx.connection, data_request.subject):
                 more = erasing_sender(tx, job.settings, subject.kind, subject.id)
             tx.update(
                 erasure_requests, id, kept=list(dict.fromkeys([own, *data_request.kept, *more]))

@@ -16,7 +16,7 @@ from office.public.citizen_inbox.rules import State
 from office.public.citizen_inbox.tables import items
 from office.public.citizen_inbox.trail import Trail, follow, follow_case
 from office.public.delegate_messages import operations as messages
-from office.public.submissions import data_requests, subjects
+from office.public.submissions import data_requests, targets
 from office.public.submissions.retention import erase_content
 from office.public.submissions.tables import erasure_requests
 from office.public.voter_questions import operations as voter_questions
@@ -67,8 +67,8 @@ def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> No
     """
     connection = tx.connection
     first = select(reporters.c.id).where(reporters.c.decides, reporters.c.feedback.in_(own.cases))
-    names = [subjects.name_of(subjects.SUBMISSION, id) for id in own.submissions]
-    names += [subjects.name_of(subjects.REPORTER, id) for id in connection.scalars(first)]
+    names = [targets.name_of(targets.SUBMISSION, id) for id in own.submissions]
+    names += [targets.name_of(targets.REPORTER, id) for id in connection.scalars(first)]
     granted = select(erasure_requests.c.id).filter_by(state=data_requests.State.ERASED)
     for request in connection.scalars(granted.where(erasure_requests.c.subject.in_(names))).all():
         entered = history(connection, letters, letter)[0].change

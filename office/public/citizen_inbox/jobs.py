@@ -8,8 +8,8 @@ from datetime import timedelta
 from sqlalchemy import select
 
 from db.engine import write
+from office.kit.batching import in_batches
 from office.kit.jobs import Job, JobKind
-from office.kit.pieces import pieces
 from office.public.citizen_inbox.rules import State
 from office.public.citizen_inbox.senders import share_copied_reports
 from office.public.citizen_inbox.tables import items
@@ -33,11 +33,11 @@ def close_ended(job: Job) -> None:
     # A returned answer or an annulled paper opens a matter again.
     resumed = [row.id for row in rows if row.id not in ended_ids and row.closed_at]
     share_copied_reports(job.office, job.settings)
-    for batch in pieces(resumed):
+    for batch in in_batches(resumed):
         with write(job.office) as connection:
             for submission in batch:
                 store.reopen(connection, submission)
-    for batch in pieces(ended):
+    for batch in in_batches(ended):
         with write(job.office) as connection:
             for submission in batch:
                 store.close(connection, submission, job.now)

@@ -21,7 +21,7 @@ from office.public.citizen_inbox.tables import InboxItem, items
 from office.public.consultations.tables import comments
 from office.public.delegate_messages.tables import messages
 from office.public.submissions import store
-from office.public.submissions.subjects import REPORTER, SUBMISSION
+from office.public.submissions.targets import REPORTER, SUBMISSION
 from office.public.voter_questions.tables import questions
 from office.text.privacy.readers import Reader
 from office.text.privacy.redaction import Writer

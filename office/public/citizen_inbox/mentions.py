@@ -52,8 +52,8 @@ from office.public.consultations.tables import comments
 from office.public.publishing.petitions.redaction import mask_published
 from office.public.submissions import store
 from office.public.submissions.retention import FINISH
-from office.public.submissions.subjects import REPORTER, SUBMISSION, name_of
 from office.public.submissions.tables import submissions
+from office.public.submissions.targets import REPORTER, SUBMISSION, name_of
 from office.text.privacy.addresses import street_length
 from office.text.privacy.detection import flagged_kinds, segments
 from office.text.privacy.generality import personal_sentences

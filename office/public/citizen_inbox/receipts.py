@@ -16,8 +16,8 @@ from office.casework.feedback.rules import Step as CaseStep
 from office.casework.feedback.tables import Reporter
 from office.kit.shortcuts import or_404
 from office.public.citizen_inbox.matters import reader_of
-from office.public.submissions.subjects import REPORTER, SUBMISSION
 from office.public.submissions.tables import Submission
+from office.public.submissions.targets import REPORTER, SUBMISSION
 from office.public.submissions.tracks import Status, Step, tracks
 from office.text.privacy.readers import Reader
 

@@ -12,9 +12,9 @@ from office.casework.letters.identity import Identities, Writer
 from office.casework.letters.rules import Eligibility, first_eligibility
 from office.casework.letters.rules import State as LetterState
 from office.casework.letters.tables import Letter
+from office.kit.batching import in_batches
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first
-from office.kit.pieces import pieces
 from office.kit.shortcuts import or_404
 from office.public.citizen_inbox import evidence, matters, origins, queries
 from office.public.citizen_inbox.erasure import erase_again
@@ -112,7 +112,7 @@ def share_copied_reports(office: Engine, settings: Settings) -> None:
     unshared = unshared.where(submissions.c.sender.is_(None))
     with office.connect() as connection:
         ids = [item.id for item in connection.execute(unshared)]
-    for batch in pieces(ids):
+    for batch in in_batches(ids):
         with write(office) as connection:
             for id in batch:
                 item = fetch_first(connection, ReceivedItem, unshared.where(items.c.id == id))

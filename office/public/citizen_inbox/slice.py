@@ -11,7 +11,7 @@ from office.public.citizen_inbox.operations import erase_secrets
 from office.public.citizen_inbox.rules import PATH
 from office.public.citizen_inbox.tracks import TRACKS
 from office.public.delegate_messages.access import CLERKS
-from office.public.submissions.subjects import ERASING_SENDER, REPORTER_ERASED
+from office.public.submissions.targets import ERASING_SENDER, REPORTER_ERASED
 from office.public.submissions.tracks import SUBMISSION_TRACKS
 
 STAFF, ONE = OFFICE_ONLY.allowed, f"{PATH}/{{id}}"

@@ -14,7 +14,7 @@ from hub.web.users import OPEN_SECONDS, Site
 from office.decisions.record.resolutions.decided import title_in
 from office.decisions.record.resolutions.sources import is_in_work
 from office.decisions.record.resolutions.text.extraction import extract_draft, read_pages
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.database.records import fetch_all
 from office.kit.processes import apart
 from office.kit.word_text.gaps import PICTURE, gaps_in
@@ -70,7 +70,7 @@ def title_of(version: VersionDetails) -> str:
     return text("vi", "consultations.draft_title", title=title[:1].lower() + title[1:])
 
 
-def read_text(office: Engine, settings: Settings, version: VersionDetails) -> list[Piece]:
+def read_text(office: Engine, settings: Settings, version: VersionDetails) -> list[Fragment]:
     """Return a version's text without letterhead, signature and pictures."""
     with office.connect() as connection:
         if is_in_work(connection, version.rendition):

@@ -7,7 +7,7 @@ from msgspec import Struct, to_builtins
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks
+from office.decisions.record.resolutions.text.fragments import Fragment, parse_blocks
 from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
@@ -33,7 +33,7 @@ class Details(Struct, frozen=True, kw_only=True):
     about: str = ""
 
 
-def create(tx: Change, version: int, details: Details, fragments: Sequence[Piece]) -> int:
+def create(tx: Change, version: int, details: Details, fragments: Sequence[Fragment]) -> int:
     """Create a consultation on a document's version, and return its id.
 
     It keeps a copy of the text, so that no later version moves a comment.
@@ -65,12 +65,12 @@ def rewrite_part(tx: Change, consultation: Consultation, index: int, words: str)
     fragments = queries.fragments_of(tx.connection, consultation.id)
     parts = queries.parts_of(tx.connection, consultation.id)
     start = sum(len(part.blocks) for part in parts[:index])
-    typed = [Piece("", block, parts[index].annex) for block in parse_blocks(words)]
+    typed = [Fragment("", block, parts[index].annex) for block in parse_blocks(words)]
     fragments[start : start + len(parts[index].blocks)] = typed
     if not fragments:
         raise UserError("consultations.no_text")
     keyed = [
-        Piece(f"p{at}", fragment.block, fragment.annex) for at, fragment in enumerate(fragments)
+        Fragment(f"p{at}", fragment.block, fragment.annex) for at, fragment in enumerate(fragments)
     ]
     update_text = texts.update().filter_by(id=consultation.id)
     tx.connection.execute(update_text.values(pieces=to_builtins(keyed)))

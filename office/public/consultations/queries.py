@@ -10,7 +10,7 @@ from msgspec import Struct, convert
 from sqlalchemy import ColumnElement, Connection, exists, func, select
 
 from hub.catalogue import text
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.database.records import fetch_all, fetch_first
 from office.public.consultations.rules import WHOLE_DRAFT, Part, State, split
 from office.public.consultations.tables import (
@@ -123,8 +123,8 @@ def get(connection: Connection, id: int, *where: ColumnElement[bool]) -> Consult
     return next(iter(consultations_where(connection, consultations.c.id == id, *where)), None)
 
 
-def fragments_of(connection: Connection, id: int) -> list[Piece]:
-    return convert(connection.scalar(select(texts.c.pieces).filter_by(id=id)) or [], list[Piece])
+def fragments_of(connection: Connection, id: int) -> list[Fragment]:
+    return convert(connection.scalar(select(texts.c.pieces).filter_by(id=id)) or [], list[Fragment])
 
 
 def parts_of(connection: Connection, id: int) -> list[Part]:

@@ -9,7 +9,7 @@ from itertools import count
 from msgspec import Struct
 
 from hub.meeting.rules.time_limits import usual_days
-from office.decisions.record.resolutions.text.pieces import ENACTED, Piece, tidy, units_of
+from office.decisions.record.resolutions.text.fragments import ENACTED, Fragment, tidy, units_of
 from office.sessions.documents.compare.clauses import MARKS
 from office.sessions.documents.compare.rules import merged_words
 from office.text.official.document import Block, Official, Paragraph, Style
@@ -49,7 +49,7 @@ class Part(Struct, frozen=True):
 
     @property
     def lines(self) -> list[str]:
-        return [Piece("", block).text for block in self.blocks]
+        return [Fragment("", block).text for block in self.blocks]
 
     @property
     def wording(self) -> str:
@@ -80,7 +80,7 @@ class Fate(Struct, frozen=True):
 WHOLE_DRAFT = Part(GENERAL)
 
 
-def split(fragments: Sequence[Piece]) -> list[Part]:
+def split(fragments: Sequence[Fragment]) -> list[Part]:
     """Return a text's parts in order. An article's key is its number, unless that came before."""
     parts: list[Part] = []
     others = count(1)
@@ -96,10 +96,10 @@ def split(fragments: Sequence[Piece]) -> list[Part]:
     return parts
 
 
-def _runs(fragments: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
+def _runs(fragments: Sequence[Fragment]) -> Iterator[tuple[str, list[Fragment]]]:
     """Yield the consecutive fragments of each article or annex, after the article's number."""
     units = units_of(fragments)
-    article, run = "", list[Piece]()
+    article, run = "", list[Fragment]()
     for fragment in fragments:
         unit = units[fragment.key]
         if article and len(run) == 1 and _is_title(run[0]) and ENACTED.match(fragment.text):
@@ -115,7 +115,7 @@ def _runs(fragments: Sequence[Piece]) -> Iterator[tuple[str, list[Piece]]]:
         yield article, run
 
 
-def _begins_annex(fragment: Piece, before: Sequence[Piece]) -> bool:
+def _begins_annex(fragment: Fragment, before: Sequence[Fragment]) -> bool:
     """Return whether a fragment is an annex's label, its title, or the signature below it.
 
     A title that follows a label begins nothing new.
@@ -126,16 +126,16 @@ def _begins_annex(fragment: Piece, before: Sequence[Piece]) -> bool:
     return fragment.annex and bool(titled or signed or _ANNEX_LABEL.fullmatch(fragment.text))
 
 
-def _is_annex(run: Sequence[Piece]) -> bool:
+def _is_annex(run: Sequence[Fragment]) -> bool:
     """Return whether a group is a real annex, and not only headings or the list of recipients."""
     return not (run[0].text.startswith(_RECIPIENTS) or all(map(_is_heading, run)))
 
 
-def _is_title(fragment: Piece) -> bool:
+def _is_title(fragment: Fragment) -> bool:
     return isinstance(fragment.block, Paragraph) and fragment.block.style is Style.HEADING
 
 
-def _is_heading(fragment: Piece) -> bool:
+def _is_heading(fragment: Fragment) -> bool:
     """Return whether a fragment is centred, in brackets, or a chapter's heading."""
     centred = isinstance(fragment.block, Paragraph) and fragment.block.style is Style.CENTRED
     return centred or fragment.text.startswith(("(", "Chương "))
@@ -147,7 +147,7 @@ def adopted_parts(paper: Official) -> list[Part]:
     for annex in paper.annexes:
         heads = (Paragraph(words, Style.CENTRED) for words in ("Phụ lục", annex.title))
         blocks += [(block, True) for block in (*heads, *annex.blocks)]
-    return split([Piece(str(at), *both) for at, both in enumerate(blocks)])
+    return split([Fragment(str(at), *both) for at, both in enumerate(blocks)])
 
 
 def propose_pairs(draft: Sequence[Part], adopted: Sequence[Part]) -> dict[str, str]:

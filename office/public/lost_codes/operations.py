@@ -18,10 +18,10 @@ from office.kit.fingerprints import digest_of
 from office.public.citizen_inbox import operations as inbox
 from office.public.citizen_inbox import queries
 from office.public.lost_codes.search import Match
-from office.public.submissions import store, subjects
+from office.public.submissions import store, targets
 from office.public.submissions.codes import current_code
 from office.public.submissions.mail import REISSUED, tell_sender
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions.targets import RequestTarget
 from office.text.privacy.reissues import IdentityCheck, record_reissue
 
 # The contact field that must have matched for each way of checking an identity.
@@ -47,7 +47,7 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
         raise UserError("lost_codes.not_proven")
     target = match.target
     record_reissue(tx, target.name, check)
-    if target.kind == subjects.REPORTER:
+    if target.kind == targets.REPORTER:
         _replace_key(tx, reporters.c.id == target.id)
         post_message(tx.connection, settings, target.id, "reissued", tx.now)
         return
@@ -58,8 +58,8 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
     tell_sender(tx.connection, settings, target.id, tx.now, REISSUED)
 
 
-def code_or_link(connection: Connection, settings: Settings, target: RequestSubject) -> str:
-    if target.kind == subjects.SUBMISSION:
+def code_or_link(connection: Connection, settings: Settings, target: RequestTarget) -> str:
+    if target.kind == targets.SUBMISSION:
         return current_code(connection, settings, target.id)
     reporter = cases.get_reporter(connection, target.id)
     return link_url(settings, cases.get_case(connection, reporter.feedback).code, reporter)

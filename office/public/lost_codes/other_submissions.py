@@ -12,8 +12,8 @@ from office.public.citizen_inbox.tables import ReceivedItem, items
 from office.public.citizen_inbox.trail import follow_case
 from office.public.lost_codes import search
 from office.public.lost_codes.search import Match
-from office.public.submissions import subjects
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions import targets
+from office.public.submissions.targets import RequestTarget
 
 
 def others_of(request: PageRequest, name: str) -> list[Match] | None:
@@ -22,7 +22,7 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
     A denunciation is never listed and gets no list, since either would point at its sender.
     """
     settings = request.site.auth.settings
-    target = subjects.load(request.db, name)
+    target = targets.load(request.db, name)
     if target is None or _may_be_protected(request.db, target):
         return None
     sender = sender_of(request.db, settings, target.kind, target.id).own
@@ -33,22 +33,22 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
     return [match for match in others if not match.protected_writer] or None
 
 
-def _may_be_protected(connection: Connection, target: RequestSubject) -> bool:
+def _may_be_protected(connection: Connection, target: RequestTarget) -> bool:
     """Return whether a target is protected, or is a report that has become a letter."""
-    if target.kind == subjects.SUBMISSION:
+    if target.kind == targets.SUBMISSION:
         return queries.is_protected(connection, target.id)
     case = cases.get_reporter(connection, target.id).feedback
     return bool(follow_case(connection, case).letters)
 
 
-def _submitted_as(connection: Connection, target: RequestSubject) -> list[str]:
+def _submitted_as(connection: Connection, target: RequestTarget) -> list[str]:
     """Return the submissions from which a report was made.
 
     Erasing a report's first reporter also erases the submission that it was made from.
     """
-    if target.kind == subjects.SUBMISSION:
+    if target.kind == targets.SUBMISSION:
         return []
     reporter = cases.get_reporter(connection, target.id)
     made = queries.ITEMS.where(items.c.feedback == reporter.feedback)
     found = fetch_all(connection, ReceivedItem, made) if reporter.decides else []
-    return [subjects.name_of(subjects.SUBMISSION, item.id) for item in found]
+    return [targets.name_of(targets.SUBMISSION, item.id) for item in found]

@@ -17,13 +17,13 @@ from office.kit.tabular.words import normalize_text
 from office.public.citizen_inbox import queries
 from office.public.citizen_inbox.tables import items
 from office.public.citizen_inbox.trail import follow_case
-from office.public.submissions import store, subjects
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions import store, targets
 from office.public.submissions.tables import Submission, submissions
+from office.public.submissions.targets import RequestTarget
 
 
 class Match(NamedTuple):
-    target: RequestSubject
+    target: RequestTarget
     at: int
     fields: list[str]  # those that agree
     protected_writer: int | None
@@ -45,8 +45,8 @@ def _submissions(connection: Connection, settings: Settings, wanted: Contact) ->
             continue
         sent = store.content_of(connection, settings, submission)
         fields = _agreeing(wanted, Contact(name=sent.name, phone=sent.phone, email=sent.email))
-        name = subjects.name_of(subjects.SUBMISSION, submission.id)
-        if not (fields and (target := subjects.load(connection, name))):
+        name = targets.name_of(targets.SUBMISSION, submission.id)
+        if not (fields and (target := targets.load(connection, name))):
             continue
         item = queries.find(connection, submission.id)
         writer = queries.protected_writer(connection, item) if item else None
@@ -70,11 +70,11 @@ def _reports(connection: Connection, settings: Settings, wanted: Contact) -> Ite
         if reporter.contact and not seal.can_unseal(reporter.contact):
             continue
         contact = identity.contact_of(connection, settings, reporter)
-        fields, name = _agreeing(wanted, contact), subjects.name_of(subjects.REPORTER, reporter.id)
+        fields, name = _agreeing(wanted, contact), targets.name_of(targets.REPORTER, reporter.id)
         if contact == Contact():  # it has moved to the letter, or is protected there
             for letter in follow_case(connection, reporter.feedback).own_letters:
                 fields = fields or identities.compare(letter.writer, as_writer)
-        if fields and (target := subjects.load(connection, name)):
+        if fields and (target := targets.load(connection, name)):
             letters = follow_case(connection, reporter.feedback).letters
             writers = identities.shown(letter.writer for letter in letters).values()
             protected = next((writer.id for writer in writers if writer.protected), None)

@@ -13,7 +13,7 @@ from office.kit.subjects import Subject
 from office.public.delegate_messages.access import CLERKS
 from office.public.lost_codes import views
 from office.public.lost_codes.other_submissions import others_of
-from office.public.submissions import subjects
+from office.public.submissions import targets
 from office.text.privacy.tables import reissues
 
 PATH = "/office/lost-codes"
@@ -34,7 +34,7 @@ def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
     wanted = [subject]
     if parsed.kind == "case":
         ids = request.db.scalars(select(reporters.c.id).filter_by(feedback=parsed.id))
-        wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
+        wanted = [targets.name_of(targets.REPORTER, reporter) for reporter in ids]
     query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
     rows = request.db.execute(query).all()
     if not rows:

@@ -17,7 +17,7 @@ from office.kit.changes import Change, change
 from office.kit.rendering import render
 from office.public.lost_codes import operations, search
 from office.public.lost_codes.search import Match
-from office.public.submissions.subjects import REPORTER
+from office.public.submissions.targets import REPORTER
 from office.text.privacy.reissues import IdentityCheck, count_reissues
 from office.text.privacy.tables import reissues
 

@@ -26,7 +26,7 @@ from office.papers.outgoing.tables import outgoing
 from office.papers.paperwork.store import rewritten, stored_text
 from office.public.citizen_inbox.matters import matter_around, sender_of
 from office.public.consultations.tables import comments
-from office.public.submissions.subjects import REPORTER, SUBMISSION
+from office.public.submissions.targets import REPORTER, SUBMISSION
 from office.text.privacy.readers import Reader
 
 

@@ -22,7 +22,7 @@ from office.public.citizen_inbox.trail import Trail, follow_case, follow_submiss
 from office.public.submissions import store
 from office.public.submissions.data_requests import DataRequest, Kind, State
 from office.public.submissions.files import files_of, read_sealed
-from office.public.submissions.subjects import RequestSubject
+from office.public.submissions.targets import RequestTarget
 from office.public.submissions.tracks import tracks
 
 COPY_DAYS = 30  # for which a receipt's code opens a released copy
@@ -59,7 +59,7 @@ class DataCopy(Struct, frozen=True):
         return or_404(next((file for file in self.files if file.name == name), None))
 
 
-def find_sender(connection: Connection, settings: Settings, target: RequestSubject) -> Sender:
+def find_sender(connection: Connection, settings: Settings, target: RequestTarget) -> Sender:
     submission, reporter = submission_and_reporter(connection, target.kind, target.id)
     stored = store.get(connection, submission) if submission else None
     trail = follow_submission(connection, submission) if submission else Trail()

@@ -35,7 +35,7 @@ from office.kit.shortcuts import or_404
 from office.public.sender_data import operations, queries
 from office.public.sender_data.operations import STOPS
 from office.public.sender_data.queries import Sender
-from office.public.submissions import data_requests, store, subjects
+from office.public.submissions import data_requests, store, targets
 from office.public.submissions.data_requests import PATH, DataRequest, Kind, State, get_request
 
 FIELDS = {Kind.COPY: (), Kind.CORRECTION: store.CONTACT, Kind.OBJECTION: ("measures",)}
@@ -75,7 +75,7 @@ def _load(request: PageRequest, connection: Connection) -> tuple[DataRequest, Se
     """Return a waiting request with its sender. No other request opens their data."""
     data_request = data_requests.get_waiting(connection, parse_id(request.path["id"]))
     target = or_404(
-        subjects.load(connection, data_request.subject) if data_request.kind in FIELDS else None
+        targets.load(connection, data_request.subject) if data_request.kind in FIELDS else None
     )
     return data_request, queries.find_sender(connection, request.site.auth.settings, target)
 
@@ -106,7 +106,7 @@ def _show(request: PageRequest, *, is_sent: bool, error: UserError | None = None
     copy = queries.copy_of(request.db, settings, sender)
     note = data_requests.read_note(request.db, settings, data_request.id)
     form = _form(request, request.db, is_sent=is_sent)
-    target = subjects.load(request.db, data_request.subject)
+    target = targets.load(request.db, data_request.subject)
     if name := request.form.get("file"):
         content = viruses.scan_on_opening(settings, copy.file(name).read(settings))
         response = download(request, content, name)

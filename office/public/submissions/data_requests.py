@@ -19,10 +19,10 @@ from office.council.deadlines.calculator import Deadlines, load_deadlines
 from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.public.submissions import store, subjects
+from office.public.submissions import store, targets
 from office.public.submissions.mail import tell_sender
-from office.public.submissions.subjects import RequestSubject
 from office.public.submissions.tables import erasure_requests, request_notes
+from office.public.submissions.targets import RequestTarget
 
 PATH = "/office/erasure"
 _REMOVED = ("erased_", "masked_")
@@ -131,7 +131,7 @@ def parse_kind(typed: str) -> Kind:
         raise UserError("submissions.unknown_kind") from None
 
 
-def ask(tx: Change, target: RequestSubject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
+def ask(tx: Change, target: RequestTarget, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
     """Enter a request and return its id. If one of this kind already waits, return that one's."""
     earlier = latest_by_kind(tx.connection, target.name).get(kind)
     if earlier and earlier.state is State.WAITING:
@@ -203,7 +203,7 @@ def decide(
     )
 
 
-def withdraw(tx: Change, target: RequestSubject, kind: Kind) -> None:
+def withdraw(tx: Change, target: RequestTarget, kind: Kind) -> None:
     """End a target's waiting request of this kind, if there is one, at the citizen's wish."""
     data_request = latest_by_kind(tx.connection, target.name).get(kind)
     if data_request and data_request.state is State.WAITING:
@@ -218,8 +218,8 @@ def _update_and_notify(
     """Save a step of the office, which also counts as its reply, and announce it to the sender."""
     replied_on = data_request.replied_on or localtime(tx.now).date()
     tx.update(erasure_requests, data_request.id, replied_on=replied_on, **values)
-    target = subjects.load(tx.connection, data_request.subject)
-    if target and target.kind == subjects.SUBMISSION:
+    target = targets.load(tx.connection, data_request.subject)
+    if target and target.kind == targets.SUBMISSION:
         tell_sender(tx.connection, settings, target.id, tx.now)
     elif target:
         post_message(tx.connection, settings, target.id, "data_request", tx.now)

@@ -15,7 +15,7 @@ from office.kit.paging import paginate
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.tabular.cells import format_value
-from office.public.submissions import data_requests, erasure, subjects
+from office.public.submissions import data_requests, erasure, targets
 from office.public.submissions.data_requests import PATH, DataRequest, Kind, State, get_request
 from office.public.submissions.tables import erasure_requests
 
@@ -28,7 +28,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
         case((waiting, requests.due)).nulls_last(), case((waiting, requests.id), else_=-requests.id)
     )
     rows, paginator = paginate(request.db, request, query)
-    found = subjects.load_all(request.db, (row.subject for row in rows))
+    found = targets.load_all(request.db, (row.subject for row in rows))
     return render(
         request,
         "submissions/list.html",
@@ -45,7 +45,7 @@ def enter(request: PageRequest) -> Response:
     typed, settings = request.form.get("code", "")[:500], request.site.auth.settings
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
-            target = subjects.find(tx.connection, settings, typed, in_person=True)
+            target = targets.find(tx.connection, settings, typed, in_person=True)
             kind = data_requests.parse_kind(request.form.get("kind", ""))
             id = data_requests.ask(tx, target, kind, in_person=True)
     except UserError as error:
@@ -56,7 +56,7 @@ def enter(request: PageRequest) -> Response:
 def detail(request: PageRequest) -> Response:
     """Show a request. For a waiting erasure, preview what would be erased and what would stay."""
     data_request = data_requests.get(request.db, parse_id(request.path["id"]))
-    target = subjects.load(request.db, data_request.subject)
+    target = targets.load(request.db, data_request.subject)
     kept, obstacle, sections = data_request.kept, None, []
     if target and data_request.state == State.WAITING:
         sections = load_sections(request, Slot.ERASURE, target.name)

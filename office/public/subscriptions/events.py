@@ -35,7 +35,7 @@ from office.public.publishing.promises.public import promises
 from office.public.publishing.resolutions.public import resolutions
 from office.public.publishing.sessions.public import Session, current_delegates, sessions
 from office.public.publishing.updates import News, joined, short
-from office.public.subscriptions.subjects import FollowedSubject, Kind
+from office.public.subscriptions.topics import Kind, Topic
 
 RECENT_ACT = timedelta(days=30)
 RECENT_CASES = timedelta(days=60)  # there are too many reports to read them all
@@ -51,7 +51,7 @@ class Event(NamedTuple):
     path: str
     title: str
     summary: str
-    topics: tuple[FollowedSubject, ...]
+    topics: tuple[Topic, ...]
     words: str = ""
 
 
@@ -59,7 +59,7 @@ def _key(*parts: object) -> str:
     return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:32]
 
 
-def _from_news(news: News, topics: Iterable[FollowedSubject], words: str, *more: object) -> Event:
+def _from_news(news: News, topics: Iterable[Topic], words: str, *more: object) -> Event:
     """Make an event of a feed's entry. A change in `more` makes it a new event."""
     key = _key(news.path, news.event, *more)
     return Event(key, news.path, news.title, news.summary, tuple(topics), words)
@@ -87,7 +87,7 @@ class PublicEvents:
         for session in self._sessions:
             yield from self._session(session)
 
-    def present_topic(self, topic: FollowedSubject) -> FollowedSubject:
+    def present_topic(self, topic: Topic) -> Topic:
         """Return a topic, with a merged commune replaced by its successor.
 
         A subscription outlives the merger of its commune.
@@ -95,12 +95,12 @@ class PublicEvents:
         commune = topic.kind == Kind.COMMUNE and self._gazetteer.by_id.get(int(topic.key))
         if not commune:
             return topic
-        return FollowedSubject(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
+        return Topic(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
 
-    def _communes(self, *places: str) -> Iterator[FollowedSubject]:
+    def _communes(self, *places: str) -> Iterator[Topic]:
         """Yield the present communes that some addresses name."""
         for commune in filter(None, map(self._commune_in, places)):
-            yield self.present_topic(FollowedSubject(Kind.COMMUNE, str(commune.id)))
+            yield self.present_topic(Topic(Kind.COMMUNE, str(commune.id)))
 
     def _petitions(self) -> Iterator[Event]:
         """Yield each public petition, its later steps and its returned answers."""
@@ -109,9 +109,9 @@ class PublicEvents:
         returned = returned_answers(self._connection)
         for petition in (entry for entry in public if entry.key in statuses):
             codes = {petition.key, *(origin.code for origin in petition.origins)}
-            petition_topics = tuple(FollowedSubject(Kind.PETITION, code) for code in codes)
+            petition_topics = tuple(Topic(Kind.PETITION, code) for code in codes)
             places = self._communes(petition.place, *(origin.place for origin in petition.origins))
-            topics = (*petition_topics, *places, FollowedSubject(Kind.FIELD, petition.field))
+            topics = (*petition_topics, *places, Topic(Kind.FIELD, petition.field))
             yield _from_news(updates.of_petition(petition, self._language), topics, petition.text)
             status = statuses[petition.key]
             course = PetitionProgress(
@@ -134,8 +134,8 @@ class PublicEvents:
         self,
         course: PetitionProgress,
         index: int,
-        topics: tuple[FollowedSubject, ...],
-        petition_topics: tuple[FollowedSubject, ...],
+        topics: tuple[Topic, ...],
+        petition_topics: tuple[Topic, ...],
     ) -> Event:
         """Return the event that a petition's answer was returned to its body.
 
@@ -174,10 +174,10 @@ class PublicEvents:
         }
         for promise in promises(self._connection, self._now):
             topics = (
-                *(FollowedSubject(Kind.PETITION, key) for key in promise.petitions),
-                *(FollowedSubject(Kind.FIELD, field) for field in promise.fields),
+                *(Topic(Kind.PETITION, key) for key in promise.petitions),
+                *(Topic(Kind.FIELD, field) for field in promise.fields),
                 *self._communes(*promise.places),
-                FollowedSubject(Kind.DELEGATE, askers.get((promise.session, promise.question), "")),
+                Topic(Kind.DELEGATE, askers.get((promise.session, promise.question), "")),
             )
             news = updates.of_promise(promise, self._language, self._today)
             yield _from_news(news, topics, promise.text)
@@ -185,7 +185,7 @@ class PublicEvents:
     def _drafts(self) -> Iterator[Event]:
         """Yield each consultation's opening or closing, its summary and its outcome."""
         for draft in consultations(self._connection, self._now):
-            topics = (FollowedSubject(Kind.DRAFT, str(draft.id)),)
+            topics = (Topic(Kind.DRAFT, str(draft.id)),)
             period = "closed" if draft.closes < self._today else "opened"
             closes = format_value(draft.closes)  # in the key, so that an extension is news
             steps = {f"{period} {closes}": self._t(f"subscriptions.draft_{period}", day=closes)}
@@ -203,13 +203,11 @@ class PublicEvents:
             news = updates.of_resolution(resolution, self._language, self._today)
             if resolution.origin and news.at < localtime(resolution.published_at) - RECENT_ACT:
                 continue  # publishing a library must not mail a thousand old acts
-            yield _from_news(
-                news, [FollowedSubject(Kind.FIELD, resolution.field)], resolution.title
-            )
+            yield _from_news(news, [Topic(Kind.FIELD, resolution.field)], resolution.title)
 
     def _articles(self) -> Iterator[Event]:
         for article in articles(self._connection, self._now):
-            topics = (FollowedSubject(Kind.CATEGORY, article.category),)
+            topics = (Topic(Kind.CATEGORY, article.category),)
             key = _key("news", article.key)  # its path changes with its title
             words = f"{article.title} {article.summary}"
             yield Event(key, article.path, article.title, short(article.summary), topics, words)
@@ -225,7 +223,7 @@ class PublicEvents:
             if meeting.day >= self._today:
                 hosts = (delegate.key for delegate in serving if updates.attends(delegate, meeting))
                 topics = [*self._communes(meeting.place)]
-                topics += (FollowedSubject(Kind.DELEGATE, key) for key in hosts)
+                topics += (Topic(Kind.DELEGATE, key) for key in hosts)
                 news = updates.of_meeting(meeting, self._language)
                 plan = meeting.day, meeting.starts, meeting.venue  # a change of these is news
                 yield _from_news(news, topics, meeting.title, *plan)
@@ -238,14 +236,14 @@ class PublicEvents:
         for stored in fetch_all(self._connection, FeedbackCase, recent):
             if is_open_to(stored, ViewerKind.PUBLIC):
                 case = public_head(stored, self._today, ViewerKind.PUBLIC)
-                place = self.present_topic(FollowedSubject(Kind.COMMUNE, str(case.commune or 0)))
+                place = self.present_topic(Topic(Kind.COMMUNE, str(case.commune or 0)))
                 news = updates.of_case(case, self._language)
                 yield _from_news(news, [place], case.title, case.published_on)
 
     def _session(self, session: Session) -> Iterator[Event]:
         """Yield each delegate's questions, and one line each for their speeches and named votes."""
         for question in session.questions:
-            topics = (FollowedSubject(Kind.DELEGATE, question.delegate),)
+            topics = (Topic(Kind.DELEGATE, question.delegate),)
             key = "subscriptions.answered" if question.received else "subscriptions.asked"
             summary = joined(self._t(key, name=question.asker), session.cited_name, session.mark)
             title = question.subject or session.cited_name
@@ -258,7 +256,7 @@ class PublicEvents:
             if choice not in ("absent", "not_voted")
         )
         for delegate in session.delegates:
-            topics = (FollowedSubject(Kind.DELEGATE, delegate.key),)
+            topics = (Topic(Kind.DELEGATE, delegate.key),)
             for key, counts in (("subscriptions.spoke", spoke), ("subscriptions.voted", voted)):
                 if count := counts[delegate.key]:
                     title = self._t(key, name=delegate.name, count=count)

@@ -24,9 +24,9 @@ from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_email
 from office.kit.zalo import consent
 from office.public.subscriptions import rules
-from office.public.subscriptions.subjects import FollowedSubject
 from office.public.subscriptions.tables import Channel, Subscriber, subscribers, subscriptions
 from office.public.subscriptions.timeline import last_event
+from office.public.subscriptions.topics import Topic
 
 PATH = "/subscribe"
 ZALO_PREFIX = "subscriber:"
@@ -38,7 +38,7 @@ IS_CONFIRMED = _HAS_SUBSCRIPTION.where(~PENDING)
 
 class Subscription(NamedTuple):
     id: int
-    topic: FollowedSubject
+    topic: Topic
     since: int | None  # none until it is confirmed
 
 
@@ -47,7 +47,7 @@ class Request(Struct, frozen=True, kw_only=True):
 
     form_key: str
     address: str
-    topics: Sequence[FollowedSubject]
+    topics: Sequence[Topic]
     language: str
 
 
@@ -121,7 +121,7 @@ def subscriptions_of(
     result = defaultdict(list)
     for row in connection.execute(query.order_by(subscriptions.c.id)):
         with suppress(ValueError):  # sealed with a key that is lost
-            topic = FollowedSubject(row.kind, key.unseal(row.key).decode().rstrip())
+            topic = Topic(row.kind, key.unseal(row.key).decode().rstrip())
             result[row.subscriber].append(Subscription(row.id, topic, row.since))
     return result
 

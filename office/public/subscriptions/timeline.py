@@ -18,8 +18,8 @@ from db.engine import chunked, write
 from hub.catalogue import LANGUAGES
 from office.kit.tabular.words import canonical_words, normalize_text
 from office.public.subscriptions.events import Event, PublicEvents
-from office.public.subscriptions.subjects import FollowedSubject, Kind
 from office.public.subscriptions.tables import events
+from office.public.subscriptions.topics import Kind, Topic
 
 if TYPE_CHECKING:
     from office.public.subscriptions.store import Subscription
@@ -50,7 +50,7 @@ class Timeline:
         self._present = public.present_topic
         self._events = {numbers[event.key]: event for event in public if event.key in numbers}
         self._numbers = sorted(self._events)
-        self._by_topic: dict[FollowedSubject, list[int]] = defaultdict(list)
+        self._by_topic: dict[Topic, list[int]] = defaultdict(list)
         for number in self._numbers:
             for topic in self._events[number].topics:
                 self._by_topic[topic].append(number)
@@ -69,7 +69,7 @@ class Timeline:
         )
         return [self._events[number] for number in numbers]
 
-    def _find(self, topic: FollowedSubject, first: int, last: int) -> list[int]:
+    def _find(self, topic: Topic, first: int, last: int) -> list[int]:
         if topic.kind != Kind.WORDS:
             return _within(self._by_topic.get(self._present(topic), []), first, last)
         # Accents count if the subscriber typed any: `cầu` is not `câu`.

@@ -14,8 +14,8 @@ from office.public.subscriptions import rules, store
 from office.public.subscriptions.jobs import SEND
 from office.public.subscriptions.planning import IS_OPEN, check_again
 from office.public.subscriptions.sending import is_mail_used_up
-from office.public.subscriptions.subjects import Kind
 from office.public.subscriptions.tables import Channel, State, digests, subscribers, subscriptions
+from office.public.subscriptions.topics import Kind
 
 PATH = "/office/subscriptions"
 OUTCOMES = ("erased", "started")

@@ -18,7 +18,7 @@ from office.public.voter_questions.views import topics_of
 from office.sessions.session.access import SessionContext, get_session
 from office.sessions.session.paper.sheets import PrintRequest, blank
 from office.sessions.session.questioning.paper import KEY
-from office.text.official.document import Paragraph, Printout, Table, fact_lines, hand_signers
+from office.text.official.document import Paragraph, Printout, Table, fact_paragraphs, hand_signers
 from office.text.official.files import official_pdf
 
 
@@ -54,7 +54,7 @@ def _printout(request: PageRequest, context: SessionContext) -> Printout:
         "new": questions.c.state == State.NEW,
     }
     groups = queries.groups(request.db, seal_of(request), number, counted["passed"])
-    figures = fact_lines(
+    figures = fact_paragraphs(
         (
             t(f"voter_questions.sum_{key}"),
             str(queries.count(request.db, counted["received"], where)),

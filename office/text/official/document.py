@@ -169,7 +169,7 @@ class Printout(Official, frozen=True, kw_only=True):
     closed_business: Literal["none", "omitted", "included"] = "none"
 
 
-def fact_lines(facts: Iterable[tuple[str, str]]) -> tuple[Paragraph, ...]:
+def fact_paragraphs(facts: Iterable[tuple[str, str]]) -> tuple[Paragraph, ...]:
     return tuple(Paragraph(f"- {label}: {value}") for label, value in facts)
 
 

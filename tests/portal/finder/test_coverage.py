@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from office.kit.derived_columns import empty_text_values
-from office.planning.calendars.tables import choices, lines
+from office.planning.calendars.tables import choices, manual_entries
 from office.public.publishing import editions
 from office.public.publishing.editions import EditionDraft
 from office.public.publishing.meetings.offers import draft_of
@@ -36,8 +36,12 @@ def test_past_meetings_and_reception_days_are_found(public, street) -> None:
 def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) -> None:
     day = street.today
     with street.change() as tx:
-        written = empty_text_values(lines) | {"day": day, "title": "Giao ban quý", "people": []}
-        entry = f"line-{tx.insert(lines, **written)}"
+        written = empty_text_values(manual_entries) | {
+            "day": day,
+            "title": "Giao ban quý",
+            "people": [],
+        }
+        entry = f"line-{tx.insert(manual_entries, **written)}"
         kept = tx.insert(choices, entry=entry, audience=2, wording="")
         blank = {"day": day, "hours": "", "chair": "", "attendees": "", "place": ""}
         titles = {kept: "Giao ban quý", kept + 1: "Giao ban zzrut"}

@@ -7,7 +7,7 @@ from lxml import html
 
 from office.decisions.record.life.tables import entered, links
 from office.decisions.record.resolutions.tables import texts
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.public.publishing.outcomes.tables import english_titles, wordings
 from office.public.publishing.resolutions.amended import as_typed, propose_amended_text
 from office.public.publishing.resolutions.comparison import passages

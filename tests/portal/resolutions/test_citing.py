@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from office.decisions.record.archive.akoma import NAMESPACE
 from office.decisions.record.resolutions.text.extraction import annexes_in, extract_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.public.publishing import editions
 from office.public.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.text.official.document import Official

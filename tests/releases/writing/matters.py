@@ -17,7 +17,7 @@ from office.decisions.record.loader import account_in
 from office.decisions.record.resolutions import submission
 from office.decisions.record.resolutions.store import find_resolution, store_text
 from office.decisions.record.resolutions.sync import follow
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.oversight.legal_review.operations import FindingText, save_finding
 from office.oversight.supervision.year import operations as year
 from office.oversight.supervision.year.store import load_programmes
@@ -90,7 +90,7 @@ def _issue_worded(office, subject):
 
 
 def _add_resolution_texts(office):
-    draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
+    draft = [Fragment(str(key), block) for key, block in enumerate(DRAFT)]
     for session, item in ((FIRST, "plain"), (FIRST, "closed"), (SECOND_HELD, "normative")):
         account = account_in(office.settings, office.office, session)
         follow(office.office, office.settings, account, office.now)

@@ -30,7 +30,7 @@ from office.text.official.document import (
     Printout,
     Style,
     Table,
-    fact_lines,
+    fact_paragraphs,
     hand_signers,
 )
 from office.text.official.texts import dated, place_of
@@ -77,7 +77,7 @@ def _overview(
     query = select(func.count(account.c.password), func.count(account.c.pin))
     ((staff, seats),) = installation.audit_rows(query.where(~account.c.closed))
     yield Paragraph(t("health.dossier_overview"), Style.PART)
-    yield from fact_lines(
+    yield from fact_paragraphs(
         [
             (t("health.dossier_council"), " ".join(council.split()) or DOTS),
             (t("health.dossier_owner"), DOTS),
@@ -132,7 +132,7 @@ def _hosts(*addresses: str) -> str:
 
 def _level(t: Translate, settings: Settings) -> Iterator[Block]:
     yield Paragraph(t("health.dossier_level"), Style.PART)
-    yield from fact_lines(
+    yield from fact_paragraphs(
         [
             (t("health.dossier_level_chosen"), settings.security_level),
             (t("health.dossier_level_basis"), DOTS),

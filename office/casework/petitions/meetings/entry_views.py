@@ -22,7 +22,7 @@ from office.casework.petitions.meetings import lines, store
 from office.casework.petitions.meetings.hints import Hints, caution_of, twin_of
 from office.casework.petitions.meetings.week import template_helpers
 from office.casework.petitions.tables import Petition, VoterMeeting
-from office.casework.petitions.usual_fields import subjects
+from office.casework.petitions.usual_fields import list_fields
 from office.kit.acts import submission_key
 from office.kit.changes import change
 from office.kit.formats import parse_id
@@ -180,5 +180,5 @@ def _choices(connection: Connection, meeting: VoterMeeting) -> dict[str, list[st
     local = [f"UBND {meeting.place}"] if meeting.commune else []
     return {
         "bodies": [*local, *connection.scalars(query.order_by(unit.c.name_order))],
-        "fields": [field.name for field in subjects(connection)],
+        "fields": [field.name for field in list_fields(connection)],
     }

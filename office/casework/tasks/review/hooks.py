@@ -16,10 +16,10 @@ from office.casework.tasks.review.sources import whole_of
 from office.casework.tasks.tables import tasks
 from office.decisions.record.resolutions.store import HUB
 from office.decisions.record.resolutions.tables import resolutions
+from office.kit.batching import in_batches
 from office.kit.changes import Change, change
 from office.kit.hooks import Choice, ConfirmationNeeded
 from office.kit.jobs import Job, JobKind
-from office.kit.pieces import pieces
 from office.kit.registry import implementations_of
 from office.papers.outgoing.tables import outgoing
 
@@ -90,7 +90,7 @@ def _sweep(job: Job) -> None:
     unchecked = tasks.c.source.not_in(ROWS) | (tasks.c.source_seen == "")
     with job.office.connect() as connection:
         found = list(outdated(connection, unchecked, today))
-    for piece in pieces(found):
+    for piece in in_batches(found):
         with change(job.office, HUB, job.now) as tx:
             for id in piece:
                 _save(tx, outdated(tx.connection, tasks.c.id == id, today))

@@ -20,7 +20,7 @@ from office.decisions.library.act_import.rules import OTHER_TYPE, SERVER_ERRORS,
 from office.decisions.library.adding import Outcome
 from office.decisions.library.review import name_acts
 from office.kit.files.file_types import detect_type
-from office.sessions.documents.intake.archives import Piece, size_refusal
+from office.sessions.documents.intake.archives import UploadedFile, size_refusal
 
 
 class Result(Struct, frozen=True):
@@ -49,21 +49,21 @@ def import_files(
                 step.advance()
 
 
-def _open(settings: Settings, path: Path, name: str) -> Iterator[Piece]:
+def _open(settings: Settings, path: Path, name: str) -> Iterator[UploadedFile]:
     """Yield a file, or each file of an archive. One that cannot be read carries its error."""
     try:
         size = path.stat().st_size
         file = path.open("rb")
     except OSError as error:
         why = describe_os_error(terminal_language(), error)
-        yield Piece("", name, 0, UserError("intake.unopened", why=why))
+        yield UploadedFile("", name, 0, UserError("intake.unopened", why=why))
         return
     with file:
         refusal = None if detect_type(file) == "zip" else size_refusal(settings, size)
-        yield from unpack(settings, Piece("", name, size, refusal or file))
+        yield from unpack(settings, UploadedFile("", name, size, refusal or file))
 
 
-def _import(office: Engine, settings: Settings, member: Piece) -> Result:
+def _import(office: Engine, settings: Settings, member: UploadedFile) -> Result:
     """Import one file and describe the outcome. Only an error of the server is raised."""
     if isinstance(member.content, UserError):
         return _refused(member, member.content)
@@ -84,7 +84,7 @@ def _import(office: Engine, settings: Settings, member: Piece) -> Result:
     return Result(member.name, member.path, "duplicate", key, message)
 
 
-def _refused(member: Piece, error: UserError) -> Result:
+def _refused(member: UploadedFile, error: UserError) -> Result:
     """Return the result of a file that was not imported. One of another type is only skipped."""
     message = text(terminal_language(), error.reason, **error.values)
     is_other = error.reason == OTHER_TYPE

@@ -44,7 +44,7 @@ from office.kit.jobs.args import FilesArgs, UploadArgs
 from office.kit.jobs.queue import give_way, latest_job, run_again
 from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
-from office.sessions.documents.intake.archives import Piece
+from office.sessions.documents.intake.archives import UploadedFile
 from office.sessions.documents.intake.jobs import receive_upload
 from office.sessions.documents.pipeline.erasure import discard
 from office.sessions.documents.pipeline.traces import overwrite_deleted
@@ -55,7 +55,7 @@ _NEXT = select(queued_files).filter_by(state=WAITING).order_by(queued_files.c.id
 
 
 def add_to_queue(
-    connection: Connection, user: ActingUser, member: Piece, digest: str | None = None
+    connection: Connection, user: ActingUser, member: UploadedFile, digest: str | None = None
 ) -> None:
     """Queue a stored file, or record why a member is refused.
 
@@ -89,7 +89,7 @@ def start_reading(connection: Connection) -> None:
         enqueue(connection, READ)
 
 
-def _is_queued(connection: Connection, member: Piece) -> bool:
+def _is_queued(connection: Connection, member: UploadedFile) -> bool:
     return bool(connection.scalar(select(queued_files.c.id).filter_by(origin=member.place)))
 
 
@@ -97,7 +97,7 @@ def _failure(error: UserError) -> Values:
     return {"state": FAILED, "error": {"key": error.reason, "values": error.values}}
 
 
-def _unpack(job: Job, upload: StoredUpload, whole: Piece) -> None:
+def _unpack(job: Job, upload: StoredUpload, whole: UploadedFile) -> None:
     """Store each file of an upload and queue it, skipping those that an earlier run queued."""
     user = ActingUser(upload.owner, upload.address)
     began = monotonic()
@@ -125,7 +125,7 @@ def _unpacking_stopped(connection: Connection, args: UploadArgs, reason: Outcome
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
-        member = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
+        member = UploadedFile(f"{upload.id} stopped", upload.name, upload.size, error)
         add_to_queue(connection, ActingUser(upload.owner, upload.address), member)
 
 

@@ -38,7 +38,7 @@ from office.kit.formats import parse_id
 from office.kit.jobs import enqueue, queue
 from office.kit.jobs.args import FilesArgs
 from office.kit.jobs.tables import ACTIVE, StoredJob, jobs
-from office.sessions.documents.intake.archives import Piece, size_refusal
+from office.sessions.documents.intake.archives import UploadedFile, size_refusal
 
 PATH = f"{LIBRARY}/import"
 FAILURES_SHOWN = 200
@@ -62,7 +62,7 @@ def begin_upload(request: PageRequest) -> Response:
     raw_size = request.form.get("size", "")[:18]
     size = int(raw_size) if raw_size.isdecimal() else 0
     if error := size_refusal(request.site.auth.settings, size):
-        member = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
+        member = UploadedFile(secrets.token_hex(16), request.form.get("name", ""), size, error)
         with write(request.site.office) as connection:
             add_to_queue(connection, request.acting_user, member)
         return error_response(request, error)

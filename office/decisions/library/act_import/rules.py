@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from hub.settings import Settings
-from office.sessions.documents.intake.archives import Piece, Unpacker
+from office.sessions.documents.intake.archives import Unpacker, UploadedFile
 
 MAX_FILES = 20_000
 SECRET = "act_import.secret"
@@ -20,6 +20,6 @@ SERVER_ERRORS = (
 )
 
 
-def unpack(settings: Settings, whole: Piece) -> Iterator[Piece]:
+def unpack(settings: Settings, whole: UploadedFile) -> Iterator[UploadedFile]:
     """Yield the files of an archive, or the file itself if it is no archive."""
     return Unpacker(settings, whole.size, MAX_FILES).unpack(whole)

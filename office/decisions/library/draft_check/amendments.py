@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from office.decisions.library.reading.citations import Citation, find_citations
 from office.decisions.library.reading.places import PLACES, places_in
+from office.decisions.record.resolutions.text.fragments import ENACTED, mark_in
 from office.decisions.record.resolutions.text.orders import Order, order_of
-from office.decisions.record.resolutions.text.pieces import ENACTED, mark_in
 from office.sessions.documents.compare.clauses import Place
 from office.sessions.documents.compare.quotations import blank_quotations, quoted_positions
 

@@ -14,7 +14,7 @@ from office.decisions.library.draft_check.mentions import Mentions, Quote, Refer
 from office.decisions.library.reading.citations import KINDS, Citation
 from office.decisions.record.life.force import Force
 from office.decisions.record.life.rules import ENDED, IN_FORCE
-from office.decisions.record.resolutions.text.pieces import BASIS, tidy
+from office.decisions.record.resolutions.text.fragments import BASIS, tidy
 from office.sessions.documents.compare.clauses import Place
 
 MAX_CHARACTERS = 400_000

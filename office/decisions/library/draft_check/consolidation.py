@@ -10,8 +10,13 @@ from typing import NamedTuple, Self
 from office.decisions.library.draft_check.amendments import Amendment
 from office.decisions.library.sections import Section, section_anchor
 from office.decisions.record.resolutions.text.amendments import Amending, Doubt
+from office.decisions.record.resolutions.text.fragments import (
+    Fragment,
+    mark_in,
+    paragraph,
+    units_of,
+)
 from office.decisions.record.resolutions.text.orders import Order, Verb
-from office.decisions.record.resolutions.text.pieces import Piece, mark_in, paragraph, units_of
 from office.sessions.documents.compare.clauses import Place
 
 
@@ -117,10 +122,10 @@ class ActText:
         marks = {number + mark for mark in (".", ")", "/", "-", *([""] if "." in number else []))}
         return None if marks.intersection(words) else False
 
-    def _fragments(self, annex: int, article: str) -> list[Piece]:
+    def _fragments(self, annex: int, article: str) -> list[Fragment]:
         """Return an article's paragraphs in the form that `Amending` edits, keyed by position."""
         paragraphs = self._articles.get((annex, article), [])
-        return [Piece(str(index), paragraph(text)) for index, text in enumerate(paragraphs)]
+        return [Fragment(str(index), paragraph(text)) for index, text in enumerate(paragraphs)]
 
     def _apply(self, amendment: Amendment, source: str) -> None:
         """Work an amendment into the text, or record it as unapplied."""

@@ -19,8 +19,8 @@ from office.decisions.record.life.force import Force, force_of
 from office.decisions.record.life.matching import Reference, law_name
 from office.decisions.record.life.rules import ENDED, IN_FORCE
 from office.decisions.record.resolutions.effect import KINDS, Effects, Relation
+from office.decisions.record.resolutions.text.fragments import below
 from office.decisions.record.resolutions.text.orders import Order, Verb
-from office.decisions.record.resolutions.text.pieces import below
 from office.sessions.documents.compare.clauses import Place
 from office.text.similarity.questions import read_question
 

@@ -17,7 +17,7 @@ from office.decisions.library.draft_check.consolidation import ActText
 from office.decisions.library.reading.citations import KINDS, Citation, find_citations
 from office.decisions.library.reading.places import PLACES, places_in
 from office.decisions.library.sections import Section, split_sections
-from office.decisions.record.resolutions.text.pieces import BASIS, mark_in
+from office.decisions.record.resolutions.text.fragments import BASIS, mark_in
 from office.kit.act_numbers import read_number
 from office.sessions.documents.compare.clauses import Place
 

@@ -15,7 +15,7 @@ from office.decisions.library.draft_check.mentions import Quote
 from office.decisions.record.life.force import Force, effect_of
 from office.decisions.record.life.rules import AMENDS, ENDED, IN_FORCE
 from office.sessions.documents.compare.clauses import Place
-from office.sessions.documents.compare.rules import Piece, diff_words
+from office.sessions.documents.compare.rules import Fragment, diff_words
 
 MAX_QUOTES = 3
 QUOTE_CONTEXT = 140  # characters on each side
@@ -29,8 +29,8 @@ class Entry(Struct, frozen=True):
     note: str = ""
     act: str = ""  # the key of the act that the title opens
     anchor: str = ""
-    quotes: list[list[Piece]] = []
-    sides: list[tuple[str, list[Piece]]] = []
+    quotes: list[list[Fragment]] = []
+    sides: list[tuple[str, list[Fragment]]] = []
 
 
 class Group(Struct, frozen=True):
@@ -194,7 +194,7 @@ def _title(place: Place, name: str) -> str:
     return title[:1].upper() + title[1:]
 
 
-def _excerpts(quotes: Sequence[Quote]) -> list[list[Piece]]:
+def _excerpts(quotes: Sequence[Quote]) -> list[list[Fragment]]:
     """Cut the first quotes down to their marked words and some context."""
     excerpts = []
     for paragraph, start, end in quotes[:MAX_QUOTES]:

@@ -6,7 +6,7 @@ from itertools import pairwise
 from office.decisions.library.acts import Act
 from office.decisions.library.reading.citations import find_citations
 from office.decisions.library.reading.places import PLACES
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 
 MIN_SHARED = 0.3  # of the shorter topic's pairs of words
 _COMMON = re.compile(

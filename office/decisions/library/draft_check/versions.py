@@ -14,7 +14,7 @@ from office.decisions.record.resolutions.effect import NUMBERED
 from office.decisions.record.resolutions.store import KEPT
 from office.decisions.record.resolutions.tables import texts
 from office.decisions.record.resolutions.text.extraction import read_pages
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.database.records import fetch_all
 from office.papers.outgoing.tables import outgoing
 from office.sessions.documents.access import select_versions
@@ -49,7 +49,7 @@ def _check_version(
     reporter = Reporter(language, library)
     if version.rendition_state != "ready" or not any(stored):
         return reporter.without_text()
-    paragraphs = [Piece("", block).text for block in read_pages(stored)]
+    paragraphs = [Fragment("", block).text for block in read_pages(stored)]
     is_whole = len(stored) == version.pages
     return reporter.report(check_text(library, paragraphs, title=version.title, is_whole=is_whole))
 

@@ -29,7 +29,7 @@ from office.decisions.library.reading.questions import Question
 from office.decisions.library.reading.relations import ProposedRelation, merge_relations
 from office.decisions.library.reading.titles import sentence_case
 from office.decisions.library.sections import Section, split_sections
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 
 DOUBTS = (
     "draft",

@@ -6,7 +6,7 @@ from datetime import date
 
 from office.decisions.library.reading.citations import KINDS
 from office.decisions.record.resolutions.text.effective_dates import date_at, main_date
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.text.official.document import Paragraph
 
 THIS_ACT = rf"(?:{'|'.join(KINDS)})(?: liên tịch)? này"
@@ -49,7 +49,7 @@ def adoption_day(statements: Sequence[str]) -> date | None:
 def effective_day(statements: Sequence[str], adopted: date | None) -> date | None:
     # A date that was filled in by hand keeps the dots of its blank.
     texts = (re.sub(r"(ngày|tháng) [.…]*(\d+)[.…]* ", r"\1 \2 ", text) for text in statements)
-    fragments = [Piece("", Paragraph(text)) for text in texts]
+    fragments = [Fragment("", Paragraph(text)) for text in texts]
     stated = main_date(fragments, adopted or date.min)
     return plausible(stated.day) if stated else None
 

@@ -22,7 +22,7 @@ from office.decisions.library.reading.relations import ProposedRelation
 from office.decisions.library.reading.sentences import Sentence
 from office.decisions.library.reading.spelled import NUMBER
 from office.decisions.library.reading.timings import Days, first_day, last_day, prepare
-from office.decisions.record.resolutions.text.pieces import BASIS
+from office.decisions.record.resolutions.text.fragments import BASIS
 from office.kit.word_coverage import WordCoverage
 from office.sessions.documents.compare.quotations import blank_quotations
 

@@ -11,7 +11,7 @@ from office.decisions.library.reading.citations import find_citations
 from office.decisions.library.reading.places import places_in
 from office.decisions.library.sections import Section
 from office.decisions.record.life.relation import WHOLE, contains
-from office.decisions.record.resolutions.text.pieces import Piece, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, units_of
 from office.sessions.documents.compare.clauses import Place
 from office.sessions.documents.compare.quotations import blank_quotations, quoted_positions
 from office.text.official.document import Paragraph
@@ -73,7 +73,7 @@ def _read_article(section: Section) -> Iterator[_Paragraph]:
     """Yield an article's unquoted paragraphs, each with its place and the acts it cites."""
     lines = section.paragraphs
     quoted = quoted_positions(lines)
-    units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])
+    units = units_of([Fragment(str(at), Paragraph(line)) for at, line in enumerate(lines)])
     for at, unit in enumerate(units.values()):
         if at not in quoted:
             words = blank_quotations(_HEADING.sub("", lines[at]))

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import chain, pairwise
 
-from office.decisions.record.resolutions.text.pieces import mark_in, tidy
+from office.decisions.record.resolutions.text.fragments import mark_in, tidy
 from office.sessions.documents.compare.breaks import PAGE_NUMBER, RULE
 
 LONGEST_WRAPPED_LINE = 200

@@ -23,7 +23,7 @@ from office.decisions.library.reading.sentences import blank_asides, split_sente
 from office.decisions.library.reading.timings import LENGTH, end_of, last_day
 from office.decisions.library.sections import Section
 from office.decisions.record.resolutions.text.effective_dates import date_at
-from office.decisions.record.resolutions.text.pieces import mark_in
+from office.decisions.record.resolutions.text.fragments import mark_in
 from office.sessions.documents.compare.clauses import Place
 from office.sessions.documents.compare.quotations import blank_quotations, quoted_positions
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from office.decisions.library.reading.provisions import independent_clauses
 from office.decisions.library.sections import Section
-from office.decisions.record.resolutions.text.pieces import BASIS, below, mark_in
+from office.decisions.record.resolutions.text.fragments import BASIS, below, mark_in
 from office.sessions.documents.compare.clauses import Place
 from office.sessions.documents.compare.quotations import blank_quotations, quoted_positions
 

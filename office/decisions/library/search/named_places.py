@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from unicodedata import normalize
 
-from office.decisions.record.resolutions.text.pieces import below, mark_in
+from office.decisions.record.resolutions.text.fragments import below, mark_in
 from office.sessions.documents.compare.clauses import Place
 
 # Not folded, since "điểm đ" is not "điểm d".

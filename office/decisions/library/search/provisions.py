@@ -14,7 +14,7 @@ from office.decisions.library.tables import passages
 from office.decisions.record.life.force import Force
 from office.decisions.record.life.rules import OUTDATED, REPEALS, SUSPENDS
 from office.decisions.record.resolutions.effect import Relation
-from office.decisions.record.resolutions.text.pieces import Piece, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, units_of
 from office.sessions.documents.compare.clauses import Place
 from office.text.official.document import Paragraph
 
@@ -118,7 +118,7 @@ def _locate(connection: Connection, act: Act, passage: Passage) -> Provision:
         return Provision(act, passage, article, passage.quote)
     earlier = _earlier_paragraphs(connection, passage)
     lines = earlier + passage.text.split("\n")
-    units = units_of([Piece(str(at), Paragraph(line)) for at, line in enumerate(lines)])
+    units = units_of([Fragment(str(at), Paragraph(line)) for at, line in enumerate(lines)])
     places = [Place(passage.article, *unit.place[1:depth]) for unit in units.values()]
     start = len(earlier) + passage.paragraph
     place, level = places[start], places[start].level

@@ -10,7 +10,7 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from office.decisions.record.account import Account, Decision
 from office.decisions.record.annexes.files import sheet_of
-from office.decisions.record.drafting.lines import DraftParagraph, as_clause
+from office.decisions.record.drafting.wording import DraftParagraph, as_clause
 from office.papers.outgoing.operations import State
 from office.papers.outgoing.store import list_papers
 from office.papers.outgoing.tables import OutgoingPaper, outgoing, signers

@@ -18,7 +18,7 @@ from office.text.official.document import Annex, Block, Official, Paragraph, Sty
 from office.text.official.inline_styles import display_block
 
 if TYPE_CHECKING:
-    from office.decisions.record.drafting.lines import DraftParagraph
+    from office.decisions.record.drafting.wording import DraftParagraph
 
 NAMESPACE = "http://docs.oasis-open.org/legaldocml/ns/akn/3.0"
 COUNCIL = "#council"

@@ -24,8 +24,8 @@ from office.decisions.record.archive.record import (
     write_record,
 )
 from office.decisions.record.archive.secrecy import restrictions_of
-from office.decisions.record.drafting.lines import Wording
 from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.drafting.wording import Wording
 from office.decisions.record.loader import account_in
 from office.decisions.record.masked_reasons import masked_account, masked_paragraph
 from office.decisions.record.minutes.earlier_papers import (

@@ -22,7 +22,7 @@ from office.decisions.record.archive.holdings import ArchiveWriter, Group
 from office.decisions.record.archive.record import JournalWithBoxes
 from office.decisions.record.archive.recordings import Spoken
 from office.decisions.record.archive.timeline import Timeline
-from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.wording import Wording
 from office.kit.formats import format_number
 
 HERE = Path(__file__).parent

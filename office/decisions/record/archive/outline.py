@@ -8,9 +8,9 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from office.decisions.record.resolutions.text.pieces import (
+from office.decisions.record.resolutions.text.fragments import (
     ENACTED,
-    Piece,
+    Fragment,
     mark_in,
     paragraph,
     units_of,
@@ -54,7 +54,7 @@ def split_closing(blocks: Sequence[Block]) -> tuple[Sequence[Block], Sequence[Bl
 
 def outline(blocks: Sequence[Block], annex: int = 0) -> Node:
     """Parse a text into a tree, and return the root, whose own blocks are the preamble."""
-    fragments = [Piece(str(at), display_block(block)) for at, block in enumerate(blocks)]
+    fragments = [Fragment(str(at), display_block(block)) for at, block in enumerate(blocks)]
     units = list(units_of(fragments).values())
     path, taken = [Node(id=f"annex_{annex}" if annex else "")], set[str]()
     for at, (fragment, unit) in enumerate(zip(fragments, units, strict=True)):

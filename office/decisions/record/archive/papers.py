@@ -25,7 +25,7 @@ from office.decisions.record.minutes.files import (
 from office.decisions.record.minutes.paper import add_page_mark, official_of
 from office.decisions.record.minutes.queries import load_history, minutes_of
 from office.decisions.record.resolutions.adopted import AdoptedResolution, adopted_in
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.text import capfirst
 from office.papers.outgoing.closed import is_closed_paper
 from office.papers.outgoing.operations import State
@@ -243,4 +243,4 @@ def _searched_text(
             rendition = connection.scalar(query.with_only_columns(renditions.c.id).limit(1))
         if rendition:
             return text_of(writer, rendition)
-    return "\n".join(Piece("", block).text for block in blocks)
+    return "\n".join(Fragment("", block).text for block in blocks)

@@ -9,7 +9,7 @@ from hub.meeting.media.clips import FILE, MADE, Subject, folder_name
 from office.decisions.record.account import Account, Part, to_local_time
 from office.decisions.record.archive.holdings import ArchiveWriter
 from office.decisions.record.archive.record import write_json
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from office.decisions.record.recordings.storage import RecordingFolder
 from office.decisions.record.transcripts.queries import Word, speech_texts, words_in
 

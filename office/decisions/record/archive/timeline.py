@@ -14,9 +14,9 @@ from hub.record.shapes import SittingRecord, SpeechRecord
 from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.decisions.record.account import Account, Happening, to_local_time
 from office.decisions.record.archive.recordings import Spoken
-from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.drafting.repeats import status_note, with_status
 from office.decisions.record.drafting.votes import unreached_clauses, vote_paragraphs
+from office.decisions.record.drafting.wording import DraftParagraph, Wording
 from office.decisions.record.recordings.storage import unrecorded_in
 from office.kit.rendering import format_percent
 from office.sessions.session.paper.verifiable import brief, notice

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.record.shapes import ActRecord
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph, Wording
+from office.decisions.record.drafting.wording import DraftParagraph, Wording
 from office.sessions.session.paper.verifiable import facts
 
 WORDS = {
@@ -37,7 +37,7 @@ def box_paragraphs(
     yield replace(paragraph, key=f"box:{vote.id}", text=" ".join(sentences))
 
 
-def lines(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+def paragraphs(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
     """Yield the paragraphs about sealing the box.
 
     Members who wipe their keys in a row share one.

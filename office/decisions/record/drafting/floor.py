@@ -10,7 +10,7 @@ from hub.meeting.state.question_state import OfficeHolder, QuestionStage
 from hub.record.question_shapes import QuestionRecord
 from hub.record.shapes import SpeechRecord
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import (
+from office.decisions.record.drafting.wording import (
     DraftParagraph,
     SpeechText,
     Wording,
@@ -24,7 +24,7 @@ from office.kit.text import capfirst
 NOT_PUT = frozenset({QuestionStage.WITHDRAWN, QuestionStage.REJECTED})
 
 
-def lines(
+def paragraphs(
     account: Account, wording: Wording, transcripts: Mapping[str, SpeechText]
 ) -> Iterator[DraftParagraph]:
     """Yield all paragraphs of the discussion, unordered. `transcripts` has the speeches' words."""

@@ -5,7 +5,12 @@ from collections.abc import Iterator
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.loss_state import Loss, LossEffect, LostVote
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph, Wording, as_clause, join_clauses
+from office.decisions.record.drafting.wording import (
+    DraftParagraph,
+    Wording,
+    as_clause,
+    join_clauses,
+)
 
 DECLARED = {True: "record.loss_passed", False: "record.loss_failed", None: "record.loss_declared"}
 

@@ -9,14 +9,14 @@ from hub.meeting.personnel.offices import Office, office_of, offices_in
 from hub.record.shapes import ItemRecord, PersonRecord, SittingRecord
 from office.decisions.record.account import Account
 from office.decisions.record.drafting import boxes, floor, sittings, votes
-from office.decisions.record.drafting.lines import (
+from office.decisions.record.drafting.order import Span, sections
+from office.decisions.record.drafting.wording import (
     DraftParagraph,
     SpeechText,
     Wording,
     as_clause,
     join_clauses,
 )
-from office.decisions.record.drafting.order import Span, sections
 from office.decisions.record.item_states import ItemState, is_over, item_state
 from office.text.official.document import Style
 
@@ -33,9 +33,9 @@ def draft(
     opened_sittings = [entry for entry in account.export.sittings if entry.opened_at]
     opened_sittings.sort(key=lambda entry: entry.opened_at or "")
     business = [
-        *floor.lines(account, wording, transcripts or {}),
-        *boxes.lines(account, wording),
-        *votes.lines(account, wording),
+        *floor.paragraphs(account, wording, transcripts or {}),
+        *boxes.paragraphs(account, wording),
+        *votes.paragraphs(account, wording),
         *sittings.interruptions(account, wording),
     ]
     paragraphs, begun = list(_heading(account, wording, opened_sittings)), dict[str, bool]()

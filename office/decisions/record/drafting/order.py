@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from office.decisions.record.account import Account, Happening
 
 if TYPE_CHECKING:
-    from office.decisions.record.drafting.lines import DraftParagraph
+    from office.decisions.record.drafting.wording import DraftParagraph
 
 Position = tuple[int, int, int]  # where its section begins, where its span does, and its own event
 

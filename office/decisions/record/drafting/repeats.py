@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from hub.meeting.kinds import ResultStatus
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account, Happening
-from office.decisions.record.drafting.lines import (
+from office.decisions.record.drafting.wording import (
     DraftParagraph,
     Wording,
     as_clause,

@@ -8,7 +8,12 @@ from hub.meeting.state.election_state import Nomination
 from hub.record.sheet_export import SheetRecord
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account, Nominee, SheetWords
-from office.decisions.record.drafting.lines import DraftParagraph, Wording, as_clause, join_clauses
+from office.decisions.record.drafting.wording import (
+    DraftParagraph,
+    Wording,
+    as_clause,
+    join_clauses,
+)
 from office.kit.rendering import format_percent
 from office.sessions.session.paper.sheet_minutes import person_words
 

@@ -8,13 +8,13 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import quorum_needed
 from hub.record.shapes import AttendanceRecord, SittingRecord
 from office.decisions.record.account import Account, Part, substitutes_at, to_local_time
-from office.decisions.record.drafting.lines import DraftParagraph, Wording, join_clauses, sentence
 from office.decisions.record.drafting.losses import loss_paragraphs
 from office.decisions.record.drafting.repeats import (
     handover_paragraph,
     handovers_during,
     visible_handovers,
 )
+from office.decisions.record.drafting.wording import DraftParagraph, Wording, join_clauses, sentence
 from office.kit.text import capfirst
 from office.text.official.document import Style
 

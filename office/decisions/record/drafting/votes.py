@@ -13,13 +13,6 @@ from hub.meeting.votes.votes import OVER
 from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.decisions.record.account import Account
 from office.decisions.record.drafting.boxes import box_paragraphs
-from office.decisions.record.drafting.lines import (
-    DraftParagraph,
-    Wording,
-    as_clause,
-    join_clauses,
-    sentence,
-)
 from office.decisions.record.drafting.repeats import (
     annulment_paragraphs,
     halt_paragraphs,
@@ -27,12 +20,19 @@ from office.decisions.record.drafting.repeats import (
     status_note,
 )
 from office.decisions.record.drafting.sheets import count_texts, list_paragraphs
+from office.decisions.record.drafting.wording import (
+    DraftParagraph,
+    Wording,
+    as_clause,
+    join_clauses,
+    sentence,
+)
 from office.kit.rendering import format_percent
 from office.kit.text import capfirst
 from office.text.official.citations import format_citation
 
 
-def lines(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
+def paragraphs(account: Account, wording: Wording) -> Iterator[DraftParagraph]:
     for amendment in account.amendments:
         block = "amendment_withdrawn" if amendment.outcome is Outcome.WITHDRAWN else "amendment"
         place = f" ({as_clause(amendment.place)})" if amendment.place else ""

@@ -15,7 +15,7 @@ from hub.web.users import OPEN_SECONDS
 from office.decisions.record.account import Account
 from office.decisions.record.account_builder import with_children
 from office.decisions.record.drafting import floor
-from office.decisions.record.drafting.lines import SpeechText, Wording, sentence
+from office.decisions.record.drafting.wording import SpeechText, Wording, sentence
 from office.decisions.record.loader import account_for
 from office.decisions.record.transcripts.queries import speech_texts
 from office.kit.changes import Change
@@ -165,7 +165,7 @@ def _paragraphs(
     line_keys |= {f"opinion:{request.id}" for request in export.requests if request.room == room}
     paragraphs = [
         paragraph
-        for paragraph in floor.lines(account, WORDING, transcripts)
+        for paragraph in floor.paragraphs(account, WORDING, transcripts)
         if paragraph.item == item
     ]
     spoken = [paragraph.text for paragraph in paragraphs if paragraph.key in line_keys]

@@ -18,7 +18,7 @@ from office.decisions.record.life.queries import Life
 from office.decisions.record.life.rules import Stage
 from office.decisions.record.life.tables import stages
 from office.decisions.record.resolutions.tables import texts
-from office.decisions.record.resolutions.text.pieces import ENACTED
+from office.decisions.record.resolutions.text.fragments import ENACTED
 
 LIMIT = "resolution_publication"
 _PASSED = re.compile(ENACTED.pattern + r"\D*?(\d\d?) tháng (\d\d?) năm (\d{4})")

@@ -12,8 +12,8 @@ from hub.meeting.agenda.purposes import MINUTES, plain, says
 from hub.meeting.kinds import ResultStatus
 from hub.meeting.people import Role
 from office.decisions.record.account import Account, Happening, to_local_time
-from office.decisions.record.drafting.lines import DraftParagraph, Wording
 from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.drafting.wording import DraftParagraph, Wording
 from office.decisions.record.minutes.access import OPEN
 from office.decisions.record.minutes.queries import Minutes, load_history, submitted_entries
 from office.decisions.record.minutes.rules import Entry

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import ResultStatus, VoteStage
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.minutes.rules import Entry, Finding, changes_counts
 from office.papers.paperwork.tokens import NUMBERING, keys_of
 from office.papers.paperwork.vote_claims import Claim, claims_in, cues_in

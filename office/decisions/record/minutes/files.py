@@ -7,13 +7,13 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.loader import account_in
 from office.decisions.record.masked_reasons import masked_paragraph
 from office.decisions.record.minutes import paper
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.queries import load_history, load_settings, minutes_of
-from office.decisions.record.minutes.rules import lines_of
+from office.decisions.record.minutes.rules import paragraphs_of
 from office.kit.files.content import read_stored_file
 from office.text.official.files import MAKERS, read_blocks
 from office.text.official.prose import words_of
@@ -27,7 +27,7 @@ def final_paragraphs(
 ) -> list[DraftParagraph]:
     """Return the paragraphs with the manual edits, and with the corrections that are issued."""
     with office.connect() as connection:
-        return lines_of(minutes_of(connection, account, settings.language).valid)
+        return paragraphs_of(minutes_of(connection, account, settings.language).valid)
 
 
 def minutes_files(

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from hub.catalogue import text
 from office.decisions.record.account import Account, Happening, to_local_time
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.event_names import key_of_event
 from office.decisions.record.minutes.rules import Entry
 from office.kit.formats import format_duration

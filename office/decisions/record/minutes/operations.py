@@ -10,7 +10,7 @@ from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.queries import Minutes
 from office.decisions.record.minutes.rules import (
@@ -27,7 +27,7 @@ from office.text.official.document import Paragraph
 LONGEST_PARAGRAPH, REASON_LETTERS = 100_000, 500
 
 
-class LineEdit(Struct, frozen=True):
+class ParagraphEdit(Struct, frozen=True):
     """A requested edit of a paragraph.
 
     `after` is given for a new paragraph, `seen` for an old one.
@@ -39,7 +39,7 @@ class LineEdit(Struct, frozen=True):
     after: str = ""
 
 
-def save_edits(tx: Change, minutes: Minutes, edits: Iterable[LineEdit], reason: str) -> None:
+def save_edits(tx: Change, minutes: Minutes, edits: Iterable[ParagraphEdit], reason: str) -> None:
     """Store all the edits or none. `minutes` must have been read inside the same change."""
     _require_unlocked(tx, minutes)
     if not (reason := _within(tidy(reason), REASON_LETTERS)):
@@ -62,7 +62,7 @@ def save_edits(tx: Change, minutes: Minutes, edits: Iterable[LineEdit], reason: 
 
 
 def _position_columns(
-    edit: LineEdit, entry: Entry | None, place: DraftParagraph
+    edit: ParagraphEdit, entry: Entry | None, place: DraftParagraph
 ) -> dict[str, object]:
     """Return the columns that say where an edit stands, and which text it replaces."""
     after = entry.hand.after if entry and entry.hand and entry.pending else edit.after
@@ -71,7 +71,11 @@ def _position_columns(
 
 
 def _store(
-    tx: Change, minutes: Minutes, edit: LineEdit, entry: Entry | None, values: dict[str, object]
+    tx: Change,
+    minutes: Minutes,
+    edit: ParagraphEdit,
+    entry: Entry | None,
+    values: dict[str, object],
 ) -> None:
     """Insert or update the row of one edit.
 

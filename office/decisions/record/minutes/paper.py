@@ -12,7 +12,7 @@ from office.council.roster.rules import parse_term
 from office.decisions.record.account import Account
 from office.decisions.record.annexes import annexes_of
 from office.decisions.record.minutes.queries import Minutes
-from office.decisions.record.minutes.rules import Entry, lines_of, tidy
+from office.decisions.record.minutes.rules import Entry, paragraphs_of, tidy
 from office.papers.paperwork.signers import Places, choose_signers, minutes_signers
 from office.papers.paperwork.word import origin_name
 from office.text.official.addressees import split_recipients
@@ -63,7 +63,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         title=t("minutes.of_closed", session=session) if minutes.closed else session,
         council=export.session.council,
         place=place_of(export.session.council),
-        blocks=tuple(paragraph.block for paragraph in lines_of(entries)),
+        blocks=tuple(paragraph.block for paragraph in paragraphs_of(entries)),
         signers=choose_signers(places_of(minutes), {}),
         recipients=() if minutes.closed else recipients_in(recipients),
         mark=export.mark,

@@ -8,8 +8,8 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
 from office.decisions.record.account import Account, Part
-from office.decisions.record.drafting.lines import Wording
 from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.drafting.wording import Wording
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.rules import (
     Entry,

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from office.decisions.record.account import Account
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.personal_reasons import Reasons, without_reasons
 from office.kit.fingerprints import fingerprint_of
 from office.papers.paperwork.rewording import keeps_counts
@@ -148,7 +148,7 @@ def fingerprint_paragraph(paragraph: Paragraph) -> str:
     return fingerprint_of(normalized if normalized.runs or normalized.inset else first)
 
 
-def lines_of(entries: Iterable[Entry]) -> list[DraftParagraph]:
+def paragraphs_of(entries: Iterable[Entry]) -> list[DraftParagraph]:
     return [entry.paragraph for entry in entries if entry.paragraph.text]
 
 
@@ -158,7 +158,7 @@ def fingerprint_minutes(entries: Iterable[Entry]) -> str:
     The journal's paragraph is left out: its count grows with events that change no other paragraph.
     """
     return fingerprint_of(
-        [paragraph.block for paragraph in lines_of(entries) if paragraph.key != "journal"]
+        [paragraph.block for paragraph in paragraphs_of(entries) if paragraph.key != "journal"]
     )
 
 

@@ -12,7 +12,7 @@ from starlette.responses import Response
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.decisions.record.drafting.lines import PLACEHOLDER
+from office.decisions.record.drafting.wording import PLACEHOLDER
 from office.decisions.record.minutes.queries import load_settings, wording_of
 from office.decisions.record.minutes.rules import tidy
 from office.decisions.record.minutes.submission import RECIPIENTS_LETTERS

@@ -11,7 +11,7 @@ from office.decisions.record.minutes.queries import has_edition, load_history, s
 from office.decisions.record.minutes.rules import Entry
 from office.papers.outgoing.hooks import SigningNote
 from office.papers.outgoing.operations import UNISSUED
-from office.papers.paperwork.facts import RecordLine, Rule
+from office.papers.paperwork.facts import RecordBlock, Rule
 from office.papers.paperwork.rewording import Severity, gives_work, judge, kinds_named
 from office.papers.paperwork.store import get_edition
 from office.papers.paperwork.vote_claims import states_a_count
@@ -56,5 +56,5 @@ def _may_change_a_fact(entry: Entry) -> bool:
     words = entry.paragraph.text
     if not entry.source:
         return states_a_count(words) or gives_work(words) or bool(kinds_named(words))
-    recorded = RecordLine(Paragraph(entry.source), Rule.RECORD)
+    recorded = RecordBlock(Paragraph(entry.source), Rule.RECORD)
     return judge([recorded], words, ()) > Severity.WORDING

@@ -22,7 +22,7 @@ from office.decisions.record.minutes.access import (
     part_asked,
 )
 from office.decisions.record.minutes.adoption import warnings_of
-from office.decisions.record.minutes.operations import LineEdit
+from office.decisions.record.minutes.operations import ParagraphEdit
 from office.decisions.record.minutes.queries import Minutes, load_history
 from office.decisions.record.minutes.rules import Entry, is_over
 from office.decisions.record.minutes.submission import SUBMIT, approval_context, queue
@@ -153,12 +153,12 @@ def save(request: PageRequest) -> Response:
     return request.redirect(f"{context.path}?line={quote(key, safe='')}")
 
 
-def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
+def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> ParagraphEdit:
     action, raw_value = request.form.get("act"), request.form.get("text", "")
     if action != "delete" and not raw_value.strip():
         raise UserError("minutes.text_needed")
     if action == "insert":
-        return LineEdit(
+        return ParagraphEdit(
             f"hand:{fingerprint_of((command_id(request), raw_value))}",
             Paragraph(raw_value),
             after=key,
@@ -169,7 +169,7 @@ def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
     if was and was.inset:  # a table or picture is changed in Word
         raw_value = was.text
     wanted = replace(was or Paragraph(""), text="" if action == "delete" else raw_value)
-    return LineEdit(key, wanted, request.form.get("seen", ""))
+    return ParagraphEdit(key, wanted, request.form.get("seen", ""))
 
 
 def progress(request: PageRequest) -> Response:

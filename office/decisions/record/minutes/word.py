@@ -15,12 +15,12 @@ from hub.errors import UserError
 from office.decisions.record.account import Account
 from office.decisions.record.minutes import handouts, operations, paper
 from office.decisions.record.minutes.checks import JournalCheck
-from office.decisions.record.minutes.operations import LineEdit
+from office.decisions.record.minutes.operations import ParagraphEdit
 from office.decisions.record.minutes.queries import load_settings, minutes_of
 from office.decisions.record.minutes.rules import (
     fingerprint_paragraph,
-    lines_of,
     normalize_paragraph,
+    paragraphs_of,
 )
 from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
@@ -77,7 +77,7 @@ class MinutesTarget(WordTarget):
             handouts.require_own(connection, self.account, paragraphs)
             return None
         marks = handouts.marks_of(connection, self.account, named.most_common(1)[0][0])
-        current = (paragraph.block for paragraph in lines_of(self.entries))
+        current = (paragraph.block for paragraph in paragraphs_of(self.entries))
         known = {
             fingerprint_paragraph(paragraph): paragraph for paragraph in (*paragraphs, *current)
         }
@@ -115,7 +115,7 @@ class MinutesTarget(WordTarget):
             tx, self.minutes, list(self._edits_of(taken.changes, tx.now)), self.reason
         )
 
-    def _edits_of(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
+    def _edits_of(self, changes: Sequence[FileChange], now: int) -> Iterator[ParagraphEdit]:
         """Yield an edit for each change.
 
         A new paragraph is anchored to the paragraph above it. One inserted at the very top goes
@@ -129,12 +129,12 @@ class MinutesTarget(WordTarget):
             new = change.new if isinstance(change.new, Paragraph) else Paragraph("")
             if change.old is None:
                 key = f"hand:{fingerprint_of((now, change.id, above))}"
-                yield LineEdit(key, new, after=above)
+                yield ParagraphEdit(key, new, after=above)
                 above = key
                 continue
             entry = self.entries[change.at]
             if entry.seen != fingerprint_paragraph(new):
-                yield LineEdit(entry.paragraph.key, new, entry.seen)
+                yield ParagraphEdit(entry.paragraph.key, new, entry.seen)
             above = entry.paragraph.key if new.text else above
 
 

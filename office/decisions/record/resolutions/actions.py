@@ -21,7 +21,7 @@ from office.decisions.record.resolutions.store import ResolutionWithText, store_
 from office.decisions.record.resolutions.sync import READ
 from office.decisions.record.resolutions.tables import relations, resolutions, usual_recipients
 from office.decisions.record.resolutions.text.final_text import MOST_EDITS, Edit
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 from office.decisions.record.resolutions.text.word_edits import (
     require_same_people,
     require_same_verdict,

@@ -17,7 +17,7 @@ from office.decisions.record.resolutions.store import (
     store_text,
 )
 from office.decisions.record.resolutions.text.extraction import extract_annex
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.database.records import fetch_all
 from office.sessions.documents.access import select_versions
 from office.sessions.documents.rules import Kind, State
@@ -29,7 +29,7 @@ class AttachedAnnex(Struct, frozen=True):
 
     version: int
     added_at: int  # of the version: after an archive is restored, its id may be another's
-    fragments: list[Piece] | None = field(default=None, name="pieces")
+    fragments: list[Fragment] | None = field(default=None, name="pieces")
     doubt: str = ""
 
 

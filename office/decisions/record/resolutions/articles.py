@@ -8,7 +8,7 @@ from sqlalchemy import Connection, Text, cast, select
 
 from office.decisions.record.resolutions.store import KEPT
 from office.decisions.record.resolutions.tables import resolutions, texts
-from office.decisions.record.resolutions.text.pieces import Piece, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, units_of
 from office.kit.database.records import Record, fetch_first
 from office.papers.outgoing.operations import STANDING
 from office.papers.outgoing.tables import outgoing
@@ -47,7 +47,7 @@ def articles_of(connection: Connection, resolution: int) -> dict[str, list[str]]
     """Return the paragraphs of each article of the submitted text, by the article's number."""
     locked = connection.scalar(select(texts.c.locked).filter_by(id=resolution))
     blocks = convert(locked, Official).blocks if locked else ()
-    fragments = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
+    fragments = [Fragment(f"p{at}", block) for at, block in enumerate(blocks)]
     units, result = units_of(fragments), defaultdict(list)
     for fragment in fragments:
         if article := units[fragment.key].place.article:

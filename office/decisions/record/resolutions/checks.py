@@ -7,7 +7,7 @@ from hub.meeting.rules.time_limits import usual_days
 from office.decisions.record.resolutions.text.details import Details
 from office.decisions.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.decisions.record.resolutions.text.final_text import Matter, Point
-from office.decisions.record.resolutions.text.pieces import Piece, misnumbered
+from office.decisions.record.resolutions.text.fragments import Fragment, misnumbered
 from office.decisions.record.resolutions.voted_draft import VotedDraft
 from office.kit.fingerprints import fingerprint_of
 from office.kit.word_text.gaps import gaps_in
@@ -24,7 +24,7 @@ SUBSTITUTE = "substitute"
 
 
 def date_checks(
-    fragments: Sequence[Piece],
+    fragments: Sequence[Fragment],
     adopted: date,
     normative: bool,
     *,
@@ -58,7 +58,7 @@ def date_checks(
             yield _point(reason, when, adopted, effective_date.key)
 
 
-def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator[Point]:
+def replacement_checks(voted: VotedDraft, supplied: Sequence[Fragment]) -> Iterator[Point]:
     """Yield a point if a text that the office supplied differs from the voted draft."""
     old, new = (
         " ".join(fragment.text for fragment in side).split() for side in (voted.fragments, supplied)
@@ -67,13 +67,13 @@ def replacement_checks(voted: VotedDraft, supplied: Sequence[Piece]) -> Iterator
         yield _point("replaced" if old else "voted_unread", "", voted.version)
 
 
-def gap_checks(fragments: Sequence[Piece]) -> Iterator[Point]:
+def gap_checks(fragments: Sequence[Fragment]) -> Iterator[Point]:
     for fragment in fragments:
         if gaps := gaps_in(fragment.text):
             yield _point("gap", "; ".join(gaps), fragment.key, fragment.key)
 
 
-def numbering_checks(fragments: Sequence[Piece]) -> Iterator[Point]:
+def numbering_checks(fragments: Sequence[Fragment]) -> Iterator[Point]:
     """Yield a point for each article, clause or point that skips or repeats a number.
 
     Annexes are left out, because they number their parts in many ways.

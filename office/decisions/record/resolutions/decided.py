@@ -12,7 +12,7 @@ from hub.record.shapes import ItemRecord
 from hub.record.vote_shapes import VoteRecord
 from office.decisions.record.account import Account, Decision, to_local_time
 from office.decisions.record.resolutions.text.final_text import VOTES, Matter
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 from office.kit.fingerprints import fingerprint_of
 from office.kit.text import capfirst
 

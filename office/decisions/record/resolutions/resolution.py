@@ -53,7 +53,7 @@ from office.decisions.record.resolutions.text.final_text import (
     RevisedText,
     revise_draft,
 )
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.decisions.record.resolutions.voted_draft import (
     VotedDraft,
     is_supplied,
@@ -107,11 +107,11 @@ class VotedResolution:
         self.supplied = is_supplied(row)
 
     @cached_property
-    def draft(self) -> list[Piece]:
+    def draft(self) -> list[Fragment]:
         """The text before amendments and edits, followed by its attached annexes."""
-        return self._with_annexes(convert(self._stored.draft, list[Piece]))
+        return self._with_annexes(convert(self._stored.draft, list[Fragment]))
 
-    def _with_annexes(self, fragments: list[Piece]) -> list[Piece]:
+    def _with_annexes(self, fragments: list[Fragment]) -> list[Fragment]:
         """Return a text followed by the attached annexes. An empty text stays empty."""
         return fragments and [
             *fragments,
@@ -295,11 +295,11 @@ class VotedResolution:
         return self.title, self.normative, *dates, self.recipients, self.signer, self.heading
 
     @cached_property
-    def fragments(self) -> list[Piece]:
+    def fragments(self) -> list[Fragment]:
         """The text as it is certified."""
         return self.as_printed(self.revised.fragments)
 
-    def as_printed(self, fragments: list[Piece]) -> list[Piece]:
+    def as_printed(self, fragments: list[Fragment]) -> list[Fragment]:
         """Return a text with the heading, the enacting clause and the day of effect added."""
         session, day = self.account.export.session, self.decided.day
         return add_enacting_text(fragments, session, day, self.effective, heading=self.heading)

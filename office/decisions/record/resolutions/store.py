@@ -13,7 +13,7 @@ from hub.errors import UserError
 from office.decisions.record.resolutions.tables import Resolution, resolutions, texts
 from office.decisions.record.resolutions.text.details import Details
 from office.decisions.record.resolutions.text.extraction import extract_draft
-from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks
+from office.decisions.record.resolutions.text.fragments import Fragment, parse_blocks
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.roles import ORGANIZERS, RECORD_READERS
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 class DraftColumns(TypedDict, total=False):
     """The columns of `texts` that reading a draft fills."""
 
-    draft: list[Piece]
+    draft: list[Fragment]
     doubts: list[str]
     details: Details
     title: str
@@ -45,7 +45,7 @@ class TextColumns(TypedDict, total=False):
     chosen: Edit | None
     reading: bool
     issued_at: int | None
-    draft: Sequence[Piece]
+    draft: Sequence[Fragment]
     doubts: list[str]
     edits: Sequence[Edit | dict[str, Any]]  # a dict is stored as it is
     locked: Official | None

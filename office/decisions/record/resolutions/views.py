@@ -39,7 +39,7 @@ from office.papers.paperwork.signers import CAPACITIES, presiders
 from office.papers.signing.issuing import load_issuing
 from office.sessions.documents.access import findable, reader_of, select_versions
 from office.sessions.documents.compare.rules import ClauseDiff, diff_words
-from office.sessions.documents.compare.summary import encoded_lines
+from office.sessions.documents.compare.summary import encoded_diffs
 from office.sessions.documents.compare.table import describe_fate, label, stretches
 from office.sessions.documents.dossiers.paths import item_path, read_path
 from office.sessions.documents.tables import versions
@@ -144,7 +144,7 @@ def difference(request: PageRequest) -> Response:
     resolution = _require_text(context.requested(request))
     sides = resolution.voted.fragments or resolution.draft, resolution.revised.fragments
     old, new = ("\n".join(fragment.text for fragment in side) for side in sides)
-    lines = msgspec.json.decode(make_file(encoded_lines, [old], [new]), type=list[ClauseDiff])
+    lines = msgspec.json.decode(make_file(encoded_diffs, [old], [new]), type=list[ClauseDiff])
     payload = {"label": partial(label, language), "fate_told": partial(describe_fate, language)}
     details = {
         "subject": (resolution.original.title, resolution.title),

@@ -13,14 +13,14 @@ from office.decisions.record.resolutions.store import (
     store_text,
 )
 from office.decisions.record.resolutions.text.details import Details
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 
 
 class VotedDraft(Struct, frozen=True):
     """The draft that was voted on. `fragments` is empty if there was none, or it is unreadable."""
 
     version: int | None = None
-    fragments: list[Piece] = field(default_factory=list, name="pieces")
+    fragments: list[Fragment] = field(default_factory=list, name="pieces")
     details: Details = field(default_factory=Details)
     reading: bool = False
 

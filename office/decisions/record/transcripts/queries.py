@@ -11,7 +11,7 @@ from sqlalchemy import Column, Connection, Select, select
 
 from hub.meeting.media.clips import Subject
 from hub.settings import Settings
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from office.decisions.record.recordings.storage import RecordingFolder
 from office.decisions.record.transcripts.tables import passages, transcripts
 

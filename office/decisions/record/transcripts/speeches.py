@@ -7,7 +7,7 @@ from msgspec import Struct
 from hub.record.shapes import SpeechRecord
 from office.decisions.record.account import Account, to_local_time
 from office.decisions.record.drafting.floor import speaker_of
-from office.decisions.record.drafting.lines import Wording
+from office.decisions.record.drafting.wording import Wording
 
 
 class Speech(Struct, frozen=True, kw_only=True):

@@ -21,7 +21,7 @@ from office.text.official.document import (
     Signer,
     Style,
     Table,
-    fact_lines,
+    fact_paragraphs,
 )
 from office.text.official.files import place_of
 
@@ -78,7 +78,7 @@ def _source(content: str, session: str | None) -> str:
 
 def _promises(report: FollowUpReport, names: Mapping[int, str], today: date) -> Iterator[Block]:
     counts = count_verdicts(judged.judgement for judged in report.promises)
-    yield from fact_lines(
+    yield from fact_paragraphs(
         (text("vi", f"ledger.verdict_{verdict}"), str(count)) for verdict, count in counts.items()
     )
     rows = []

@@ -10,12 +10,12 @@ from office.decisions.record.life.force import Force
 from office.decisions.record.life.relation import contains
 from office.decisions.record.life.rules import ENDED
 from office.decisions.record.resolutions.effect import Relation
-from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, parse_blocks, units_of
 from office.sessions.documents.compare.clauses import Place
 
 
 class MarkedBlock(Struct, frozen=True):
-    piece: Piece
+    piece: Fragment
     ended: bool
     changes: list[Relation]
 
@@ -51,7 +51,7 @@ def section_statuses(act: Act, sections: Sequence[Section]) -> dict[str, Section
 def _mark_section(act: Act, section: Section, position: int) -> Iterator[MarkedBlock]:
     """Yield a section's pieces, each with the changes that begin at it."""
     blocks = parse_blocks("\n".join(section.paragraphs))
-    pieces = [Piece(f"{position + 1}.{at + 1}", block) for at, block in enumerate(blocks)]
+    pieces = [Fragment(f"{position + 1}.{at + 1}", block) for at, block in enumerate(blocks)]
     changes = [
         (place, relation)
         for relation in (*act.history.dates.get(act.key, ()), *act.upon)

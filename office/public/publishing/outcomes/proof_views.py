@@ -12,7 +12,7 @@ from hub.web.typed_text import within
 from office.casework.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
 from office.casework.petitions.tables import petitions
 from office.casework.tasks.doing.evidence import evidence_of
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.evidence import send_attachment
 from office.kit.files.tables import AttachedFile

@@ -5,13 +5,13 @@ from contextlib import suppress
 
 from office.decisions.library.draft_check.amendments import read_amendments
 from office.decisions.record.resolutions.text.amendments import Amending, Doubt
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.text.official.document import Block
 
 
-def fragments_of(blocks: Sequence[Block]) -> list[Piece]:
+def fragments_of(blocks: Sequence[Block]) -> list[Fragment]:
     """Return the blocks with keys by position, as the code that applies amendments takes them."""
-    return [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
+    return [Fragment(f"p{at}", block) for at, block in enumerate(blocks)]
 
 
 def as_typed(blocks: Sequence[Block]) -> str:

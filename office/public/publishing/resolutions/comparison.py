@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
-from office.decisions.record.resolutions.text.pieces import Piece, tidy, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, tidy, units_of
 from office.public.publishing.resolutions.amended import fragments_of
 from office.sessions.documents.compare.clauses import Clause, Place
 from office.sessions.documents.compare.rules import compare, merged_words
@@ -33,7 +33,7 @@ class Passage(NamedTuple):
 
 
 def text_of(block: Block | None) -> str:
-    return Piece("", block).text if block else ""
+    return Fragment("", block).text if block else ""
 
 
 def passages(texts: Sequence[Wording]) -> list[Passage]:

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, select, true
 
 from office.casework.petitions.triage.phrases import TokenizedText, parse_phrases
-from office.casework.petitions.usual_fields import subjects
+from office.casework.petitions.usual_fields import list_fields
 from office.casework.tasks.rules import Source
 from office.casework.tasks.tables import tasks
 from office.decisions.record.archive.holdings import slug
@@ -30,7 +30,7 @@ from office.decisions.record.resolutions.effect import Effects, IssuedResolution
 from office.decisions.record.resolutions.register import TYPED, key_conditions
 from office.decisions.record.resolutions.store import subject_of, without_article
 from office.decisions.record.resolutions.tables import texts
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.kit.database.records import Record, fetch_all
 from office.oversight.ledger.rules import Work
 from office.oversight.ledger.work import work_for
@@ -286,7 +286,7 @@ def drafts(
     register, resolutions = Register(connection, today, only), []
     keywords = [
         (word, subject.name)
-        for subject in subjects(connection)
+        for subject in list_fields(connection)
         for word in parse_phrases(subject.keywords)
     ]
     for draft in (register.draft(key) for key in register.open if only is None or key in only):

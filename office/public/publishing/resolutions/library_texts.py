@@ -7,7 +7,7 @@ from sqlalchemy import Connection
 
 from office.decisions.library.sections import section_anchor
 from office.decisions.library.texts import load_text
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.public.publishing.resolutions.shapes import ANNEX, PublishedResolution, Wording
 from office.text.official.document import Block, Paragraph
 from office.text.privacy.detection import flagged_kinds

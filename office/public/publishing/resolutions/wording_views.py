@@ -12,7 +12,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
-from office.decisions.record.resolutions.text.pieces import parse_blocks, tidy
+from office.decisions.record.resolutions.text.fragments import parse_blocks, tidy
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.kit.shortcuts import truthy_or_404

@@ -19,7 +19,7 @@ from office.decisions.record.archive.secrecy import secrets_of
 from office.decisions.record.loader import strictly_open_account
 from office.decisions.record.masked_reasons import masked_account
 from office.decisions.record.minutes.queries import minutes_of
-from office.decisions.record.minutes.rules import lines_of
+from office.decisions.record.minutes.rules import paragraphs_of
 from office.decisions.record.recordings.storage import unrecorded_in
 from office.decisions.record.transcripts.queries import clip_of, speech_texts
 from office.kit.demo_hooks import demo_hooks
@@ -182,7 +182,7 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
     if account.secret or any(sitting.closed for sitting in session.sittings):
         return None
     minutes = minutes_of(connection, masked_account(account), "vi")
-    lines = [line for line in lines_of(minutes.valid) if line.text]
+    lines = [line for line in paragraphs_of(minutes.valid) if line.text]
     keys = (line.key.partition(":") for line in lines)
     return Minutes(
         tuple(mask_private(line.text) for line in lines),

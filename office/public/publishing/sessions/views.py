@@ -27,7 +27,7 @@ from office.kit.jobs.queue import latest_job
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rendering import render
 from office.planning.convening.queries import agenda_of
-from office.planning.convening.rules import AgendaLine
+from office.planning.convening.rules import AgendaEntry
 from office.public.publishing import editions
 from office.public.publishing.editions import EditionHead
 from office.public.publishing.kinds import Kind, Offer
@@ -218,7 +218,7 @@ def _passages(
     }
 
 
-def _agenda_lines(connection: Connection, context: SessionContext) -> tuple[AgendaLine, ...]:
+def _agenda_lines(connection: Connection, context: SessionContext) -> tuple[AgendaEntry, ...]:
     """Return the agenda with its dropped items too: they may have been debated and voted on."""
     items = {
         id: replace(item, stage=ItemStage.FINISHED) if item.stage is ItemStage.DROPPED else item

@@ -14,7 +14,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.search.sources import joined
 from office.oversight.supervision.visits.rules import State
 from office.oversight.supervision.visits.tables import visits
-from office.planning.calendars.tables import choices, lines
+from office.planning.calendars.tables import choices, manual_entries
 from office.public.publishing.tables import sitting_plans
 
 OF_JOURNALS = choices.c.entry.startswith("session-") | choices.c.entry.startswith("meeting-")
@@ -47,8 +47,10 @@ def plans(connection: Connection) -> dict[int, Plan | None]:
 
 def _in_registers(connection: Connection) -> Iterator[tuple[int, Plan]]:
     """Yield the plans of added lines, days of reception, voters' meetings and field visits."""
-    added = select(choices.c.id, *lines.c["day", "starts", "last_day", "ends"])
-    added = added.add_columns(*lines.c["place", "title", "attendees"]).where(_shares("line", lines))
+    added = select(choices.c.id, *manual_entries.c["day", "starts", "last_day", "ends"])
+    added = added.add_columns(*manual_entries.c["place", "title", "attendees"]).where(
+        _shares("line", manual_entries)
+    )
     for id, day, starts, last_day, ends, *words in connection.execute(added):
         yield id, Plan(_at(day, starts), _at(last_day or day, ends), *map(fingerprint_of, words))
 

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from office.sessions.documents.compare.locations import WordFinder
 from office.sessions.documents.compare.reflow import Pages
-from office.sessions.documents.compare.rules import CellChange, ClauseDiff, Fate, Piece
+from office.sessions.documents.compare.rules import CellChange, ClauseDiff, Fate, Fragment
 from office.sessions.documents.compare.words import Words, headers_of, read_page, text_of
 
 _FIGURE = re.compile(r"[-+]?\d[\d.,/ ]*%?")
@@ -57,7 +57,7 @@ class _Side:
     def __init__(self, words: Words, pages: Pages) -> None:
         self._finder, self._cells = WordFinder(words), _cells_by_word(pages)
 
-    def read(self, fragments: Sequence[Piece]) -> tuple[list[_Content], bool]:
+    def read(self, fragments: Sequence[Fragment]) -> tuple[list[_Content], bool]:
         if not (self._cells and fragments):
             return [], any(differs for _, differs in fragments)
         marked, offset = set(self._finder.marked(fragments)), self._finder.start

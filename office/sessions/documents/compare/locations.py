@@ -6,7 +6,7 @@ from itertools import accumulate, takewhile
 
 from msgspec import Struct
 
-from office.sessions.documents.compare.rules import ClauseDiff, Fate, Piece
+from office.sessions.documents.compare.rules import ClauseDiff, Fate, Fragment
 from office.sessions.documents.compare.words import UNPRINTED, Token, Words, letters_of
 
 MOST_QUOTED = 60  # words of the old version
@@ -28,7 +28,7 @@ class WordFinder:
         )
         self.start = self.end = 0
 
-    def marked(self, fragments: Sequence[Piece]) -> Words:
+    def marked(self, fragments: Sequence[Fragment]) -> Words:
         self.start = self.end = self._letters.index(_letters(fragments), self.end)
         tokens: Words = []
         for fragment in fragments:
@@ -65,7 +65,7 @@ def locate_changes(diffs: Sequence[ClauseDiff], old: Words, new: Words) -> Itera
         yield ChangeLocation(diff.fate, boxes, quoted[:MOST_QUOTED])
 
 
-def _letters(fragments: Sequence[Piece]) -> str:
+def _letters(fragments: Sequence[Fragment]) -> str:
     return "".join("".join(text for text, _ in fragments).split())
 
 

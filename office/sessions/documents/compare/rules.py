@@ -17,7 +17,7 @@ REACH = 60  # how far from the diagonal a partner is looked for; it bounds the t
 _TOKEN = re.compile(r"\s*(?:\d+(?:[.,/]\d+)*|\w+|\S)")  # 10.000.000 changes as a whole
 _FIGURE = re.compile(r"[-+]?\d[\d.,]*(?:/\d+)? ?%?")
 
-Piece = tuple[str, bool]  # a stretch of text, and whether the other version lacks it
+Fragment = tuple[str, bool]  # a stretch of text, and whether the other version lacks it
 Pair = tuple[Clause | None, Clause | None]
 
 
@@ -47,8 +47,8 @@ class ClauseDiff(Struct, frozen=True):
     fate: Fate
     old: Clause | None
     new: Clause | None
-    before: list[Piece]
-    after: list[Piece]
+    before: list[Fragment]
+    after: list[Fragment]
     key: str
     cells: list[CellChange] = []
     only_cells: bool = False  # nothing else of it differs
@@ -139,7 +139,7 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
     return Fate.SAME if old.place.own == new.place.own else Fate.RENUMBERED
 
 
-def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
+def diff_words(old: str, new: str) -> tuple[list[Fragment], list[Fragment]]:
     """Return both texts in fragments, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
@@ -172,7 +172,7 @@ def matched_stretches(old: str, new: str) -> list[tuple[str, str, bool]]:
     ]
 
 
-def _tidied(fragments: list[Piece]) -> list[Piece]:
+def _tidied(fragments: list[Fragment]) -> list[Fragment]:
     """Leave the space before a marked stretch unmarked, and drop what is empty."""
     parts = (
         ((text[: -len(text.lstrip())], False), (text.lstrip(), marked))

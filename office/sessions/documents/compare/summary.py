@@ -76,13 +76,13 @@ def compare_sources(old: Source, new: Source) -> tuple[list[ClauseDiff], bool]:
     return with_cells(diffs, was.words, old.pages, now.words, new.pages), from_pages
 
 
-def lines_of(old: Pages, new: Pages) -> list[ClauseDiff]:
+def diffs_of(old: Pages, new: Pages) -> list[ClauseDiff]:
     return compare_sources(Source(old), Source(new))[0]
 
 
-def encoded_lines(old: Pages, new: Pages) -> bytes:
-    """Return the result of `lines_of` as JSON, for a child process to hand over."""
-    return msgspec.json.encode(lines_of(old, new))
+def encoded_diffs(old: Pages, new: Pages) -> bytes:
+    """Return the result of `diffs_of` as JSON, for a child process to hand over."""
+    return msgspec.json.encode(diffs_of(old, new))
 
 
 def changes_between(old: Source, new: Source) -> list[ChangeLocation]:

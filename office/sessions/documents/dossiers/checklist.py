@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.meeting.conditions import has_begun
 from hub.web.requests import PageRequest
 from office.sessions.documents.access import KEEPERS
-from office.sessions.documents.dossiers.folders import folders_of, papers_in, partly_sent
+from office.sessions.documents.dossiers.folders import documents_in, folders_of, partly_sent
 from office.sessions.documents.dossiers.paths import list_path
 from office.sessions.session.access import SessionContext
 from office.sessions.session.start.hooks import ChecklistItem, Phase
@@ -21,7 +21,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     if not context.roles & KEEPERS:
         return
     folders = [folder for folder in folders_of(request.db, request, context) if not folder.stray]
-    documents = [document for document in papers_in(folders) if document.is_living]
+    documents = [document for document in documents_in(folders) if document.is_living]
     issued, partly = sum(document.is_sent for document in documents), len(partly_sent(documents))
     waiting = len(documents) - issued - partly
     missing = sum(folder.missing is not None for folder in folders)

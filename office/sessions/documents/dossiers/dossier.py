@@ -19,9 +19,9 @@ from office.sessions.documents.dossiers.context import next_step_context, render
 from office.sessions.documents.dossiers.folders import (
     DossierVersion,
     FiledDocument,
+    documents_where,
     folder_of,
     in_session,
-    papers_where,
 )
 from office.sessions.documents.dossiers.history import document_history
 from office.sessions.documents.dossiers.paths import item_in
@@ -65,7 +65,7 @@ def get_version(
     """Return the version in the address with its document, or raise NotFound."""
     wanted = parse_id(request.path["version"])
     document = select(versions.c.document).filter_by(id=wanted).correlate(None).scalar_subquery()
-    for filed in papers_where(
+    for filed in documents_where(
         connection, in_session(request, context) & (documents.c.id == document)
     ):
         for version in filed.versions:

@@ -151,7 +151,7 @@ def count_by_status(
     )
 
 
-def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[FiledDocument]:
+def documents_where(connection: Connection, condition: ColumnElement[bool]) -> list[FiledDocument]:
     by_document = groupby(versions_where(connection, condition), lambda row: row.document)
     filed = [FiledDocument([*group]) for _, group in by_document]
     return sorted(filed, key=lambda document: list(Kind).index(Kind(document.latest.kind)))
@@ -192,7 +192,7 @@ def folders_of(
     """Return a session's folders: the general one, the agenda's, then those of dropped items."""
     meeting, reader, filed = context.meeting, reader_of(request), defaultdict(list)
     known = known_meeting(request, context.number, meeting).items
-    listed = papers_where(connection, in_session(request, context))
+    listed = documents_where(connection, in_session(request, context))
     named = recipients_by_document(connection, (document.latest for document in listed))
     for document in listed:
         filed[document.latest.item].append(document)
@@ -249,7 +249,7 @@ def folder_of(
     raise NotFound
 
 
-def papers_in(folders: Iterable[Folder]) -> list[FiledDocument]:
+def documents_in(folders: Iterable[Folder]) -> list[FiledDocument]:
     return [document for folder in folders for document in folder.documents]
 
 

@@ -28,8 +28,8 @@ from office.sessions.documents.dossiers.context import render_page
 from office.sessions.documents.dossiers.folders import (
     DossierVersion,
     FiledDocument,
+    documents_in,
     folders_of,
-    papers_in,
     recipients_by_document,
     version_status,
 )
@@ -57,7 +57,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     issuable = _issuable(request.db, request, context)
     named = recipients_by_document(request.db, issuable)
     circles = _circles(request.db, request, context.meeting)
-    filed = papers_in(folders_of(request.db, request, context))
+    filed = documents_in(folders_of(request.db, request, context))
     chosen = {version.document for version in issuable}
     needed = [
         document for document in filed if document.for_voters and document.latest.document in chosen

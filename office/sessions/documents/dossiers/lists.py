@@ -9,7 +9,12 @@ from hub.web.requests import PageRequest
 from office.kit.search.rules import clean_query, parse, terms_of
 from office.sessions.documents.dossiers.audience import before_votes, reach_of
 from office.sessions.documents.dossiers.context import next_step_context, render_page
-from office.sessions.documents.dossiers.folders import FiledDocument, Folder, folders_of, papers_in
+from office.sessions.documents.dossiers.folders import (
+    FiledDocument,
+    Folder,
+    documents_in,
+    folders_of,
+)
 from office.sessions.documents.dossiers.rules import VersionStatus
 from office.sessions.documents.rules import Kind
 from office.sessions.session.access import get_session
@@ -28,7 +33,7 @@ BY_STANDING = {
 def index(request: PageRequest) -> Response:
     context = get_session(request)
     folders = folders_of(request.db, request, context)
-    issued = [document.issued for document in papers_in(folders) if document.issued]
+    issued = [document.issued for document in documents_in(folders) if document.issued]
     reach = reach_of(request.db, context.meeting, issued)
     unopened = {
         row.document for row in before_votes(context.meeting, folders) if reach[row.id].unopened
@@ -38,17 +43,17 @@ def index(request: PageRequest) -> Response:
     raw_value, kind = clean_query(request.query.get("q", "")), request.query.get("kind", "")
     shown = _search(views[view], raw_value, kind) if raw_value or kind else views[view]
     counts = {
-        name: len(in_view if name == "missing" else papers_in(in_view))
+        name: len(in_view if name == "missing" else documents_in(in_view))
         for name, in_view in views.items()
     }
     asked = {"view": view, "typed": raw_value, "kind": kind, "kinds": list(Kind), "counts": counts}
     listed = {folder.id for folder in views[""]} if counts[""] else set()
     rest = [folder for folder in folders if folder.number and folder.id not in listed]
-    rows = {"folders": shown, "rest": rest, "reach": reach, "rows": len(papers_in(shown))}
-    on_agenda = papers_in(folder for folder in folders if folder.number)
+    rows = {"folders": shown, "rest": rest, "reach": reach, "rows": len(documents_in(shown))}
+    on_agenda = documents_in(folder for folder in folders if folder.number)
     rows["has_issued"] = any(document.issued for document in on_agenda)
     step = next_step_context(
-        context.roles, papers_in(folder for folder in shown if not folder.stray)
+        context.roles, documents_in(folder for folder in shown if not folder.stray)
     )
     return render_page(request, "list", context.roles, held=context, **asked, **rows, **step)
 

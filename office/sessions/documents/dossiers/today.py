@@ -18,10 +18,10 @@ from office.sessions.documents.dossiers.folders import (
     Folder,
     count_by_status,
     day_of,
+    documents_in,
     folders_of,
     in_session,
     numbers_of,
-    papers_in,
     partly_sent,
     voting_item,
 )
@@ -87,7 +87,7 @@ def _counts(request: PageRequest, context: SessionContext) -> dict[str, int]:
 
 
 def _count_partial(folders: list[Folder]) -> dict[str, int]:
-    partial = partly_sent(papers_in(folders))
+    partial = partly_sent(documents_in(folders))
     return {"partial": len(partial)} if partial else {}
 
 

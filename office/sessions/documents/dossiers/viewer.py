@@ -23,9 +23,9 @@ from office.sessions.documents.content import GRID, Word
 from office.sessions.documents.dossiers.context import next_step_context, render_page
 from office.sessions.documents.dossiers.folders import (
     FiledDocument,
+    documents_in,
+    documents_where,
     folders_of,
-    papers_in,
-    papers_where,
 )
 from office.sessions.documents.fulltext.tables import page_terms
 from office.sessions.documents.page_tiles import tile_grids
@@ -106,11 +106,11 @@ def _get_document(request: PageRequest, version: VersionDetails) -> FiledDocumen
         folders = folders_of(request.db, request, get_session_by_number(request, version.session))
         return next(
             document
-            for document in papers_in(folders)
+            for document in documents_in(folders)
             if document.latest.document == version.document
         )
     visible = findable(reader_of(request)) & (versions.c.document == version.document)
-    return papers_where(request.db, visible)[0]
+    return documents_where(request.db, visible)[0]
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:

@@ -29,7 +29,7 @@ _ENCRYPTED, _UTF8 = 0x1, 0x800
 _BROKEN = (BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError)
 
 
-class Piece(NamedTuple):
+class UploadedFile(NamedTuple):
     """A file, or the error why it was refused.
 
     `place` identifies it within its upload, and is the same whenever the archive is unpacked.
@@ -64,7 +64,7 @@ class Unpacker:
         ceiling = (4 * settings.file_limit_mb << 20) * max_files // MOST_FILES
         self._bytes = min(max(LEAST_BUDGET, GROWTH * size), ceiling)
 
-    def unpack(self, whole: Piece, depth: int = 0) -> Iterator[Piece]:
+    def unpack(self, whole: UploadedFile, depth: int = 0) -> Iterator[UploadedFile]:
         """Yield the file itself, or those packed in it.
 
         Each is open until the next is requested.
@@ -82,7 +82,9 @@ class Unpacker:
         else:
             yield whole
 
-    def _attachments(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+    def _attachments(
+        self, whole: UploadedFile, content: IO[bytes], depth: int
+    ) -> Iterator[UploadedFile]:
         try:
             attached = attached_documents(content, whole.size)
         except UserError as unreadable:
@@ -98,12 +100,12 @@ class Unpacker:
             name = given.rpartition("\\")[2] or f"{folder.rpartition('/')[2]} ({number + 1})"
             where = f"{whole.place}/{number}", f"{folder}/{safe_name(name)}"
             if isinstance(data, UserError):
-                yield Piece(*where, 0, data)
+                yield UploadedFile(*where, 0, data)
             else:
                 inner = size_refusal(self._settings, len(data)) or BytesIO(data)
-                yield from self.unpack(Piece(*where, len(data), inner), depth + 1)
+                yield from self.unpack(UploadedFile(*where, len(data), inner), depth + 1)
 
-    def _unzip(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+    def _unzip(self, whole: UploadedFile, content: IO[bytes], depth: int) -> Iterator[UploadedFile]:
         with ZipFile(content) as archive:
             named = ((_name_of(member), member) for member in archive.infolist())
             members = [
@@ -121,7 +123,7 @@ class Unpacker:
                 with TemporaryFile(dir=self._settings.data_dir) as file:
                     inner = self._extract(archive, member, file) or file
                     where = f"{whole.place}/{number}", f"{folder}/{name}"
-                    yield from self.unpack(Piece(*where, member.file_size, inner), depth + 1)
+                    yield from self.unpack(UploadedFile(*where, member.file_size, inner), depth + 1)
 
     def _archive_refusal(self, count: int, depth: int, size: int = 0) -> UserError | None:
         """Return the error for an archive that is empty or exceeds a limit, or None."""

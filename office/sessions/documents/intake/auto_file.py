@@ -25,7 +25,7 @@ from office.sessions.documents.intake.queue import (
     find_file,
     of_session,
 )
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.operations import issue
 from office.sessions.documents.pipeline.queue import AFTER_OTHERS
 from office.sessions.documents.tables import renditions
@@ -41,7 +41,7 @@ def queue_sorting(connection: Connection) -> None:
 def needs_sorting(connection: Connection) -> bool:
     """Return whether a file is being read and no sorting job is queued."""
     queued = select(jobs.c.id).filter_by(kind=SORT.name, state=State.WAITING).limit(1)
-    reading = select(arrivals.c.id).select_from(WITH_RENDITION).where(_READING).limit(1)
+    reading = select(intake_files.c.id).select_from(WITH_RENDITION).where(_READING).limit(1)
     return bool(connection.scalar(reading)) and not connection.scalar(queued)
 
 
@@ -81,7 +81,7 @@ def _sort(office: Engine, file: IntakeDetails) -> None:
 
 
 def _count_sorted(connection: Connection, session: int) -> int:
-    done = arrivals.c.stage.in_([Stage.REVIEW, Stage.FILED])
+    done = intake_files.c.stage.in_([Stage.REVIEW, Stage.FILED])
     return connection.execute(select(func.count()).where(of_session(session), done)).scalar_one()
 
 

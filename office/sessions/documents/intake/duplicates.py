@@ -22,7 +22,7 @@ from office.sessions.documents.intake.queue import (
     in_stage,
     list_files,
 )
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.tables import pages, renditions, versions
 
 CANDIDATES, FIRST_PAGE_SHARE, COMPARED_PAGES = 4, 0.35, 200
@@ -99,7 +99,7 @@ def document_of(connection: Connection, session: int, twin: Twin | None) -> int 
 def _candidates(connection: Connection, file: IntakeDetails) -> list[tuple[int, str]]:
     """Return rendition and name of the few files whose first pages are most like this one's."""
     filed = select(active_versions(file.session).subquery().c.rendition)
-    waiting = select(arrivals.c.rendition).filter_by(session=file.session, stage=Stage.REVIEW)
+    waiting = select(intake_files.c.rendition).filter_by(session=file.session, stage=Stage.REVIEW)
     firsts = select(pages.c.rendition, renditions.c.name, pages.c.text).join_from(pages, renditions)
     others = pages.c.rendition.in_(filed) | pages.c.rendition.in_(waiting)
     first_page = connection.scalar(

@@ -16,11 +16,13 @@ from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import replace_args
-from office.sessions.documents.intake.archives import MOST_FILES, Piece
+from office.sessions.documents.intake.archives import MOST_FILES, UploadedFile
 from office.sessions.documents.intake.operations import Delivery, admit, take
 
 
-def receive_upload(keep: Callable[[Job, StoredUpload, Piece], None], job: Job[UploadArgs]) -> None:
+def receive_upload(
+    keep: Callable[[Job, StoredUpload, UploadedFile], None], job: Job[UploadArgs]
+) -> None:
     """Hand a finished upload to `keep`, and then delete its name and its parts."""
     with job.office.connect() as connection:
         upload = fetch_first(
@@ -31,7 +33,7 @@ def receive_upload(keep: Callable[[Job, StoredUpload, Piece], None], job: Job[Up
     if upload.name:  # else an earlier attempt has taken all of it
         # Each file is scanned when it is read, so that one virus does not refuse a whole archive.
         with open_upload(job, upload, scan=False) as content:
-            keep(job, upload, Piece(upload.id, upload.name, upload.size, content))
+            keep(job, upload, UploadedFile(upload.id, upload.name, upload.size, content))
         with write(job.office) as connection:
             connection.execute(uploads.update().filter_by(id=upload.id).values(name=""))
             replace_args(connection, job, UploadArgs(upload.id))
@@ -40,7 +42,7 @@ def receive_upload(keep: Callable[[Job, StoredUpload, Piece], None], job: Job[Up
             open_store(job.settings).delete(part_key(upload.id, part))
 
 
-def _take(job: Job, upload: StoredUpload, whole: Piece) -> None:
+def _take(job: Job, upload: StoredUpload, whole: UploadedFile) -> None:
     """Unpack a finished upload, and add each of its files to the session's intake."""
 
     def progress(done: int) -> None:
@@ -54,7 +56,7 @@ def _stopped(connection: Connection, args: UploadArgs, reason: Outcome | None) -
     upload = connection.execute(select(uploads).filter_by(id=args.upload)).first()
     if upload and upload.name:
         error = UserError(reason.key, **reason.values) if reason else UserError("intake.stopped")
-        file = Piece(f"{upload.id} stopped", upload.name, upload.size, error)
+        file = UploadedFile(f"{upload.id} stopped", upload.name, upload.size, error)
         admit(connection, convert(upload.args, Delivery), file)
 
 

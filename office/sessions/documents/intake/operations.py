@@ -16,11 +16,11 @@ from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
 from office.sessions.documents.content import Remark
 from office.sessions.documents.intake.agenda import stored_agenda
-from office.sessions.documents.intake.archives import Piece, Unpacker
+from office.sessions.documents.intake.archives import Unpacker, UploadedFile
 from office.sessions.documents.intake.auto_file import queue_sorting
 from office.sessions.documents.intake.guessing.items import item_in_path
 from office.sessions.documents.intake.queue import active_versions, in_stage
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.pipeline import start_rendition
 from office.sessions.documents.tables import renditions, versions
 
@@ -43,7 +43,7 @@ def take(
     office: Engine,
     settings: Settings,
     delivery: Delivery,
-    whole: Piece,
+    whole: UploadedFile,
     progress: Callable[[int], None] = lambda _: None,
 ) -> None:
     """Unpack a file, then store and admit each file that is new.
@@ -62,7 +62,7 @@ def take(
             admit(connection, delivery, file, digest)
 
 
-def admit(connection: Connection, delivery: Delivery, file: Piece, digest: str = "") -> None:
+def admit(connection: Connection, delivery: Delivery, file: UploadedFile, digest: str = "") -> None:
     """Record a stored file and queue its rendition, or record that it is a copy or was refused."""
     if _is_taken(connection, file):
         return
@@ -77,12 +77,12 @@ def admit(connection: Connection, delivery: Delivery, file: Piece, digest: str =
     placed = item_in_path(file.path, stored_agenda(connection, delivery.session)) or delivery.placed
     facts = {"origin": file.place, "size": min(file.size, 1 << 62), "arrived_at": machine_time()}
     connection.execute(
-        arrivals.insert(), to_builtins(delivery) | facts | outcome | {"placed": placed}
+        intake_files.insert(), to_builtins(delivery) | facts | outcome | {"placed": placed}
     )
 
 
-def _is_taken(connection: Connection, file: Piece) -> bool:
-    return bool(connection.scalar(select(arrivals.c.id).filter_by(origin=file.place)))
+def _is_taken(connection: Connection, file: UploadedFile) -> bool:
+    return bool(connection.scalar(select(intake_files.c.id).filter_by(origin=file.place)))
 
 
 def _existing_rendition(connection: Connection, delivery: Delivery, digest: str) -> int | None:
@@ -93,7 +93,7 @@ def _existing_rendition(connection: Connection, delivery: Delivery, digest: str)
         filed = newest.order_by(versions.c.number.desc()).limit(1)
     same = select(renditions.c.id).filter_by(source=digest)
     under_way = exists().where(
-        arrivals.c.rendition == renditions.c.id,
+        intake_files.c.rendition == renditions.c.id,
         in_stage(delivery.session, Stage.READING, Stage.REVIEW),
     )
     shelved = renditions.c.id.in_(select(filed.subquery().c.rendition))
@@ -104,8 +104,10 @@ def _existing_rendition(connection: Connection, delivery: Delivery, digest: str)
 def _start_reading(connection: Connection, delivery: Delivery, digest: str, name: str) -> int:
     """Close earlier unfiled uploads of the same file, queue a rendition, and return its id."""
     tried = select(renditions.c.id).filter_by(source=digest)
-    earlier = arrivals.update().where(arrivals.c.rendition.in_(tried))
-    replaced = earlier.filter_by(session=delivery.session).where(arrivals.c.stage != Stage.FILED)
+    earlier = intake_files.update().where(intake_files.c.rendition.in_(tried))
+    replaced = earlier.filter_by(session=delivery.session).where(
+        intake_files.c.stage != Stage.FILED
+    )
     connection.execute(replaced.values(stage=Stage.CLOSED))
     type = connection.scalar(select(files.c.type).filter_by(digest=digest))
     true_name = safe_name(with_extension(name, type)) if type else name

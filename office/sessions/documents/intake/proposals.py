@@ -16,7 +16,7 @@ from office.sessions.documents.intake.guessing.heading import Heading
 from office.sessions.documents.intake.guessing.items import Offer, Point, offers
 from office.sessions.documents.intake.guessing.likeness import Likeness
 from office.sessions.documents.intake.queue import IntakeDetails
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.sessions.documents.tables import Document, documents, paper_items, renditions
 
@@ -126,12 +126,14 @@ def move_to_stage(
     """Put a file in another stage. Return False if it was moved or erased since it was loaded."""
     is_derived_stage = file.stage in (Stage.FAILED, Stage.ERASED)
     unmoved = (
-        arrivals.c.stage != Stage.CLOSED if is_derived_stage else arrivals.c.stage == file.stage
+        intake_files.c.stage != Stage.CLOSED
+        if is_derived_stage
+        else intake_files.c.stage == file.stage
     )
     state = connection.scalar(select(renditions.c.state).filter_by(id=file.rendition))
     if state == "erased" and stage is not Stage.CLOSED:
         return False
-    moved = arrivals.update().where(arrivals.c.id == file.id, unmoved)
+    moved = intake_files.update().where(intake_files.c.id == file.id, unmoved)
     if doubt:
         moved = moved.values(why=to_builtins(Remark(doubt)), twin=to_builtins(twin))
     if forget_name:

@@ -11,21 +11,21 @@ from office.kit.files.tables import uploads
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.sessions.documents.access import select_versions
 from office.sessions.documents.content import Remark
-from office.sessions.documents.intake.tables import IntakeFile, Stage, arrivals
+from office.sessions.documents.intake.tables import IntakeFile, Stage, intake_files
 from office.sessions.documents.rules import State
 from office.sessions.documents.tables import documents, renditions, versions
 
 TROUBLE = (Stage.FAILED, Stage.REFUSED, Stage.ERASED)
-WITH_RENDITION = arrivals.outerjoin(renditions)
+WITH_RENDITION = intake_files.outerjoin(renditions)
 _ERASED = renditions.c.state == "erased"
-_SHELVED = exists().where(versions.c.rendition == arrivals.c.rendition).correlate(arrivals)
+_SHELVED = exists().where(versions.c.rendition == intake_files.c.rendition).correlate(intake_files)
 STAGE = case(
-    (arrivals.c.stage == Stage.CLOSED, Stage.CLOSED),
-    (_ERASED & (arrivals.c.stage == Stage.COPY), Stage.CLOSED),
+    (intake_files.c.stage == Stage.CLOSED, Stage.CLOSED),
+    (_ERASED & (intake_files.c.stage == Stage.COPY), Stage.CLOSED),
     (_ERASED, Stage.ERASED),
-    ((arrivals.c.stage == Stage.READING) & (renditions.c.state == "failed"), Stage.FAILED),
-    ((arrivals.c.stage == Stage.FILED) & ~_SHELVED, Stage.CLOSED),
-    else_=arrivals.c.stage,
+    ((intake_files.c.stage == Stage.READING) & (renditions.c.state == "failed"), Stage.FAILED),
+    ((intake_files.c.stage == Stage.FILED) & ~_SHELVED, Stage.CLOSED),
+    else_=intake_files.c.stage,
 )
 
 
@@ -54,15 +54,15 @@ class PendingUpload(Record, frozen=True):
 
 
 def in_stage(session: int, *stages: Stage) -> ColumnElement[bool]:
-    return (arrivals.c.session == session) & STAGE.in_(stages)
+    return (intake_files.c.session == session) & STAGE.in_(stages)
 
 
 def select_files(condition: ColumnElement[bool]) -> Select[Any]:
-    columns = [column for column in arrivals.c if column.name not in ("stage", "name")]
-    name = func.coalesce(renditions.c.name, arrivals.c.name).label("name")
+    columns = [column for column in intake_files.c if column.name not in ("stage", "name")]
+    name = func.coalesce(renditions.c.name, intake_files.c.name).label("name")
     result = renditions.c["pages", "remarks", "source", "pdf"]
     listed = select(*columns, STAGE.label("stage"), name, *result).select_from(WITH_RENDITION)
-    return listed.where(condition).order_by(arrivals.c.id)
+    return listed.where(condition).order_by(intake_files.c.id)
 
 
 def list_files(connection: Connection, condition: ColumnElement[bool]) -> list[IntakeDetails]:
@@ -80,12 +80,17 @@ def count_by_stage(connection: Connection, session: int) -> Counter[str]:
 
 
 def of_session(session: int) -> ColumnElement[bool]:
-    return arrivals.c.session == session
+    return intake_files.c.session == session
 
 
 def retained_renditions(session: int) -> Select[Any]:
     condition = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
-    return select(arrivals.c.rendition).select_from(WITH_RENDITION).where(condition).correlate(None)
+    return (
+        select(intake_files.c.rendition)
+        .select_from(WITH_RENDITION)
+        .where(condition)
+        .correlate(None)
+    )
 
 
 def active_versions(session: int) -> Select[Any]:

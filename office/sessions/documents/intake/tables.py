@@ -28,7 +28,7 @@ class Stage(StrEnum):
     ERASED = auto()
 
 
-arrivals = Table(
+intake_files = Table(
     "intake_file",
     office,
     Column("id", Integer, primary_key=True),
@@ -51,7 +51,7 @@ arrivals = Table(
 
 
 class IntakeFile(Record, frozen=True):
-    stored_in = arrivals
+    stored_in = intake_files
 
     id: int
     session: int

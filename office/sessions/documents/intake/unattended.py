@@ -19,11 +19,11 @@ from hub.catalogue.errors import describe_os_error
 from hub.clock import machine_time
 from hub.errors import UserError
 from hub.settings import Settings
+from office.kit.batching import in_batches
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
-from office.kit.pieces import pieces
 from office.sessions.documents.intake.agenda import stored_agenda
-from office.sessions.documents.intake.archives import Piece, is_junk, size_refusal
+from office.sessions.documents.intake.archives import UploadedFile, is_junk, size_refusal
 from office.sessions.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
 from office.sessions.documents.intake.names import decode_name
 from office.sessions.documents.intake.operations import Delivery, take
@@ -42,7 +42,7 @@ from office.sessions.documents.intake.queue import (
     list_files,
     why_of,
 )
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.operations import issue
 from office.sessions.documents.pipeline.queue import pages_read
 from office.sessions.documents.redaction.remarks import hidden_content
@@ -87,9 +87,9 @@ class UnattendedImport:
     def __init__(self, office: Engine, settings: Settings, delivery: Delivery) -> None:
         self._office, self._settings, self._delivery = office, settings, delivery
         self._run, self._by = secrets.token_hex(8), ActingUser(delivery.owner, "")
-        self._of_this_run = arrivals.c.origin.startswith(self._run)
-        own_renditions = select(arrivals.c.rendition).where(self._of_this_run).correlate(None)
-        self._followed = arrivals.c.rendition.in_(own_renditions)
+        self._of_this_run = intake_files.c.origin.startswith(self._run)
+        own_renditions = select(intake_files.c.rendition).where(self._of_this_run).correlate(None)
+        self._followed = intake_files.c.rendition.in_(own_renditions)
 
     def hand_in(self, number: int, path: Path, message: str) -> None:
         """Take in the file with this running number. `message` is its path as it is shown."""
@@ -100,10 +100,10 @@ class UnattendedImport:
             error = UserError(
                 "intake.unopened", why=describe_os_error(self._settings.language, failure)
             )
-            take(self._office, self._settings, self._delivery, Piece(*where, 0, error))
+            take(self._office, self._settings, self._delivery, UploadedFile(*where, 0, error))
             return
         with content:
-            whole = Piece(*where, size, size_refusal(self._settings, size) or content)
+            whole = UploadedFile(*where, size, size_refusal(self._settings, size) or content)
             take(self._office, self._settings, self._delivery, whole)
 
     def progress(self) -> tuple[int, int]:
@@ -121,7 +121,7 @@ class UnattendedImport:
         return read, total
 
     def page_progress(self) -> tuple[int, int]:
-        ours = renditions.c.id.in_(select(arrivals.c.rendition).where(self._of_this_run))
+        ours = renditions.c.id.in_(select(intake_files.c.rendition).where(self._of_this_run))
         working = select(renditions.c.id).where(ours, renditions.c.state == "working")
         with self._office.connect() as connection:
             read = pages_read(connection, working)
@@ -152,11 +152,13 @@ class UnattendedImport:
 
     def issue(self) -> None:
         """Issue each version that this run has filed, if it is the newest of its document."""
-        condition = versions.c.rendition.in_(select(arrivals.c.rendition).where(self._of_this_run))
+        condition = versions.c.rendition.in_(
+            select(intake_files.c.rendition).where(self._of_this_run)
+        )
         query = active_versions(self._delivery.session).order_by(versions.c.number)
         with self._office.connect() as connection:
             ours = [row.id for row in connection.execute(query.where(condition))]
-        for file in pieces(ours):
+        for file in in_batches(ours):
             with change(self._office, self._by, machine_time()) as tx:
                 newest = {row.document: row for row in tx.connection.execute(query)}
                 due = {row.id for row in newest.values() if row.state != State.ISSUED}

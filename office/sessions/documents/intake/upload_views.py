@@ -16,12 +16,12 @@ from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
 from office.sessions.documents.access import findable, reader_of, select_versions
 from office.sessions.documents.intake.agenda import points_of, store_agenda
-from office.sessions.documents.intake.archives import Piece, size_refusal
+from office.sessions.documents.intake.archives import UploadedFile, size_refusal
 from office.sessions.documents.intake.guessing.items import item_in_path
 from office.sessions.documents.intake.jobs import RECEIVE
 from office.sessions.documents.intake.operations import Delivery, admit
 from office.sessions.documents.intake.queue import PendingUpload, intake_path
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.tables import VersionDetails, documents, paper_items
 from office.sessions.session.access import SessionContext, get_session
 
@@ -88,9 +88,9 @@ def _refuse_by_size(request: PageRequest, delivery: Delivery) -> None:
     raw_value = request.form.get("size", "")
     size = int(raw_value) if raw_value.isdecimal() and len(raw_value) < 19 else 0
     if error := size_refusal(request.site.auth.settings, size):
-        file = Piece(secrets.token_hex(16), request.form.get("name", ""), size, error)
+        file = UploadedFile(secrets.token_hex(16), request.form.get("name", ""), size, error)
         again = {"session": delivery.session, "stage": Stage.REFUSED, "size": size}
         with write(request.site.office) as connection:
-            connection.execute(arrivals.delete().filter_by(**again, name=file.name))
+            connection.execute(intake_files.delete().filter_by(**again, name=file.name))
             admit(connection, delivery, file)
         raise error

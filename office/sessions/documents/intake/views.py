@@ -39,7 +39,7 @@ from office.sessions.documents.intake.queue import (
     why_of,
 )
 from office.sessions.documents.intake.review import review_of
-from office.sessions.documents.intake.tables import Stage, arrivals
+from office.sessions.documents.intake.tables import Stage, intake_files
 from office.sessions.documents.pipeline import (
     FINAL_KEYS,
     PASSWORD_KEYS,
@@ -100,7 +100,7 @@ def _overview(request: PageRequest, session: int, view: str) -> dict[str, Any]:
     if view not in VIEWS:
         view = next((name for name in VIEWS if counts[name]), "review")
     newest = (
-        select_files(of_session(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+        select_files(of_session(session)).order_by(None).order_by(intake_files.c.id.desc()).limit(1)
     )
     return {
         "view": view,
@@ -161,7 +161,9 @@ def _details(
 
 
 def get_file(request: PageRequest, context: SessionContext, *stages: Stage) -> IntakeDetails:
-    wanted = in_stage(context.number, *stages) & (arrivals.c.id == parse_id(request.path["file"]))
+    wanted = in_stage(context.number, *stages) & (
+        intake_files.c.id == parse_id(request.path["file"])
+    )
     if file := find_file(request.db, wanted):
         return file
     raise NotFound

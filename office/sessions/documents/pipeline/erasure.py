@@ -11,6 +11,7 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
 from hub.clock import machine_time
 from hub.settings import Settings
+from office.kit.batching import in_batches
 from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import storage_key
@@ -19,7 +20,6 @@ from office.kit.files.store import Store, open_store, store_errors
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
-from office.kit.pieces import pieces
 from office.kit.registry import implementations_of
 from office.sessions.documents.content import Remark
 from office.sessions.documents.dossiers.bundle.storage import drop_bundles
@@ -95,7 +95,7 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
     """Delete at once each of these files that no row refers to, with its cleaned copy."""
     store = open_store(settings)
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
-    for batch in pieces(digests):
+    for batch in in_batches(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
             tried = [_delete_if_unused(connection, store, unused, file) for file in batch]
             copies = forget_deleted(connection, tried)

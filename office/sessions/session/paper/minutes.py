@@ -16,7 +16,7 @@ from office.kit.rendering import format_percent as written
 from office.sessions.session.paper.unreached import unreached_rows
 from office.sessions.session.paper.verifiable import box_blocks, form_blocks
 from office.text.official.citations import format_citation
-from office.text.official.document import DOTS, Block, Paragraph, Style, fact_lines
+from office.text.official.document import DOTS, Block, Paragraph, Style, fact_paragraphs
 
 type _Say = Callable[..., str]
 type _Rows = tuple[tuple[str, str], ...]
@@ -46,10 +46,10 @@ def minutes_of(
         *form_blocks(vote, language),
         *_board(meeting, vote, say),
         Paragraph(say("figures"), Style.HEADING),
-        *fact_lines(_ballot_rows(figures, counted, say, hands=hands)),
-        *fact_lines(unreached_rows(unreached, language)),
+        *fact_paragraphs(_ballot_rows(figures, counted, say, hands=hands)),
+        *fact_paragraphs(unreached_rows(unreached, language)),
         Paragraph(say("result"), Style.HEADING),
-        *fact_lines(_result_rows(figures, counted, say, language)),
+        *fact_paragraphs(_result_rows(figures, counted, say, language)),
         Paragraph(_verdict(vote, figures, language)),
         *box_blocks(meeting, vote, language),
         Paragraph(say("closing")),
@@ -63,7 +63,7 @@ def _board(meeting: Meeting, vote: Vote | None, t: _Say) -> tuple[Paragraph, ...
     people, members = told_apart(meeting), vote.committee.members if vote and vote.committee else ()
     head, *others = [people[member].name for member in members] or [DOTS * 3] * 3
     rows = (("time", DOTS * 3), ("head", head), *(("member", name) for name in others))
-    return fact_lines((t(key), value) for key, value in rows)
+    return fact_paragraphs((t(key), value) for key, value in rows)
 
 
 def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:

@@ -6,7 +6,7 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
 from office.kit.text import capfirst
-from office.text.official.document import DOTS, Paragraph, Signer, fact_lines
+from office.text.official.document import DOTS, Paragraph, Signer, fact_paragraphs
 
 DIGITS = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
 
@@ -61,9 +61,9 @@ def sealing_record(
     )
     paragraphs = (
         Paragraph(say("opening", session=meeting.session.name)),
-        *fact_lines(committee),
+        *fact_paragraphs(committee),
         Paragraph(say("sealed", question=question)),
-        *fact_lines(figures),
+        *fact_paragraphs(figures),
         Paragraph(say("closing", venue=meeting.session.venue or DOTS * 2)),
     )
     return paragraphs, Signer("", text(language, "ballots.record.chief"), head if members else "")

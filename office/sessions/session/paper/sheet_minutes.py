@@ -25,7 +25,7 @@ from office.text.official.document import (
     Signer,
     Style,
     Table,
-    fact_lines,
+    fact_paragraphs,
     hand_signers,
 )
 
@@ -81,7 +81,7 @@ class CountingRecord:
         time = "time_voting" if self.vote.verifiable else "time"  # its count waits for the keys
         rows = [(self.say(time), self._span()), (self.say("head"), members[0])]
         rows += [(self.say("member"), name) for name in members[1:]]
-        return fact_lines(rows)
+        return fact_paragraphs(rows)
 
     def _members(self) -> list[str]:
         committee = self.vote.committee
@@ -107,7 +107,7 @@ class CountingRecord:
             rows.append((text(self.language, f"ballots.{name}"), value))
         if self.tally:
             rows += unreached_rows(unreached_counts(self.vote), self.language)
-        return fact_lines(rows)
+        return fact_paragraphs(rows)
 
     def _results(self) -> Table:
         marks = MARKS[self.sheet.kind]
@@ -174,7 +174,7 @@ class CountingRecord:
         lines += self.vacant()
         nobody = "nobody_elected" if self.sheet.kind is SheetKind.ELECTION else "nobody"
         head = Paragraph(number + self.say("conclusion"), Style.HEADING)
-        return (head, *fact_lines(lines)) if lines else (head, Paragraph(self.say(nobody)))
+        return (head, *fact_paragraphs(lines)) if lines else (head, Paragraph(self.say(nobody)))
 
     def follows(self, line: SheetLine, outcome: str) -> str:
         post = self._post(line)
@@ -197,7 +197,7 @@ class CountingRecord:
         )
         return (
             Paragraph(text(self.language, "ballots.excluded"), Style.HEADING),
-            *fact_lines(rows),
+            *fact_paragraphs(rows),
         )
 
     def signers(self) -> tuple[Signer, ...]:

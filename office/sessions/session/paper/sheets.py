@@ -39,7 +39,7 @@ from office.text.official.document import (
     Paragraph,
     Printout,
     Table,
-    fact_lines,
+    fact_paragraphs,
     hand_signers,
 )
 from office.text.official.texts import place_of
@@ -185,7 +185,7 @@ def _roll_call_sheet(print_request: PrintRequest) -> Printout:
         rows,
         (12, 46, 31, 20, 21, 21, 24),
     )
-    totals = fact_lines((choice, DOTS) for choice in choices)
+    totals = fact_paragraphs((choice, DOTS) for choice in choices)
     return replace(
         blank("named", print_request),
         title=print_request.question,

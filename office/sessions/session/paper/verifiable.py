@@ -14,7 +14,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import grouped
 from hub.record.box_export import BoxRecord, box_record
-from office.text.official.document import Block, Paragraph, Style, Table, fact_lines
+from office.text.official.document import Block, Paragraph, Style, Table, fact_paragraphs
 
 COLUMNS = 2  # in the larger type of an annex, three would break each tracker
 
@@ -70,7 +70,7 @@ def box_blocks(meeting: Meeting, vote: Vote | None, language: str) -> tuple[Bloc
     if wiped := ", ".join(people[who].name for who in _wiped(meeting, vote)):
         rows.append((text(language, "boxed.fact_wiped"), wiped))
     head = Paragraph(text(language, "boxed.heading"), Style.HEADING)
-    return (head, *fact_lines(rows), *_trackers(box.trackers, language))
+    return (head, *fact_paragraphs(rows), *_trackers(box.trackers, language))
 
 
 def _wiped(meeting: Meeting, vote: Vote) -> list[str]:

@@ -16,7 +16,7 @@ from office.kit.rendering import format_iso_date
 from office.sessions.session.paper.closed_business import filtered_report
 from office.sessions.session.paper.sheets import PrintRequest, blank
 from office.sessions.session.questioning.promise_results import PromiseResults
-from office.text.official.document import Block, Paragraph, Printout, Style, Table, fact_lines
+from office.text.official.document import Block, Paragraph, Printout, Style, Table, fact_paragraphs
 
 KEY = "questioning"
 FIGURES = ("groups", "forms", "asked", "aloud", "received", "owed", "overdue", "promises")
@@ -34,11 +34,11 @@ def _blocks(
     print_request: PrintRequest, questioning: Report, results: PromiseResults
 ) -> tuple[Block, ...]:
     return (
-        *fact_lines(
+        *fact_paragraphs(
             (report_text(print_request, f"sum_{key}"), str(getattr(questioning.figures, key)))
             for key in FIGURES
         ),
-        *fact_lines(
+        *fact_paragraphs(
             (text(print_request.language, key), str(count)) for key, count in results.counts.items()
         ),
         Paragraph(report_text(print_request, "questions"), Style.HEADING),

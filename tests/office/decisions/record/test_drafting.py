@@ -17,8 +17,8 @@ from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.vote_end import CloseVote
 from office.decisions.record.account import Account, Part
 from office.decisions.record.drafting.floor import respondent, speaker_of
-from office.decisions.record.drafting.lines import SpeechText, Wording
 from office.decisions.record.drafting.minutes import draft
+from office.decisions.record.drafting.wording import SpeechText, Wording
 from office.decisions.record.minutes.settings_views import spelled, stored_form
 from tests.hub.golden.journals import FOLDER
 from tests.hub.meeting.sentences import CHAIR, CLERK

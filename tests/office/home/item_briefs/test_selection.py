@@ -12,7 +12,7 @@ from office.home.item_briefs.changes import select_changes
 from office.home.item_briefs.decisions import select_decisions
 from office.home.item_briefs.paragraphs import read_paragraphs
 from office.home.item_briefs.sections import select_appraisal, select_shortcomings
-from office.sessions.documents.compare.summary import lines_of
+from office.sessions.documents.compare.summary import diffs_of
 
 REAL = Path(__file__).parents[5] / "shared" / "data" / "resolutions"
 FIGURE = re.compile(r"(?<=.{12})\d+")
@@ -176,7 +176,7 @@ def test_a_report_gives_its_own_section_on_shortcomings(heading):
 def test_a_change_gives_both_versions_whole_under_their_lead_in():
     old = "Điều 1. Không chi cho:\n1. Xã có trên 480 hộ dân.\n2. Quảng trường biển."
     new = "Điều 1. Không chi cho:\n1. Xã có trên 445 hộ dân."
-    extract = select_changes(lines_of([old], [new]), *(read_paragraphs([it]) for it in (old, new)))
+    extract = select_changes(diffs_of([old], [new]), *(read_paragraphs([it]) for it in (old, new)))
     changed, removed = extract.quotations
     for left_out, expected in (("added", "480"), ("removed", "445")):
         words = "".join(text for text, mark in changed.pieces if mark != left_out)
@@ -205,7 +205,7 @@ def check_changes(paragraphs, seed):
         if not re.match(r"\d\. ", it) or chance.random() > 0.1
     ]
     pages = [paginate(version, chance) for version in (old, new)]
-    found = select_changes(lines_of(*pages), *map(read_paragraphs, pages)).quotations
+    found = select_changes(diffs_of(*pages), *map(read_paragraphs, pages)).quotations
     for quotation in found:
         for version, left_out in ((old, "added"), (new, "removed")):
             if quotation.fate != left_out:

@@ -13,7 +13,7 @@ from office.casework.tasks.reports import judge
 from office.casework.tasks.tables import reports
 from office.public.publishing.sessions.choices import on_offer
 from office.sessions.documents.access import Reader, findable, select_versions
-from office.sessions.documents.dossiers.folders import count_by_status, papers_where
+from office.sessions.documents.dossiers.folders import count_by_status, documents_where
 from office.sessions.documents.dossiers.paths import issue_path, item_path, widen_path
 from office.sessions.documents.operations import address, issue, mark_paper_item, move
 from office.sessions.documents.rules import State
@@ -240,7 +240,7 @@ def test_a_withdrawn_draft_closes_for_its_readers_until_it_is_restored(filed):
     assert held() == (0, {2: "Cần thêm thời gian"}, [], [])
     assert appraised_by(council, "A10") == []
     with council.house.office.connect() as connection:
-        [paper] = papers_where(connection, versions.c.id == 2)
+        [paper] = documents_where(connection, versions.c.id == 2)
         assert count_by_status(connection, versions.c.id == 2) == {
             (paper.latest.item, "withdrawn"): 1
         }

@@ -16,7 +16,7 @@ from office.kit.rights.bodies import Body
 from office.oversight.draft_board.filing import UNPACK
 from office.oversight.draft_board.hooks import issued
 from office.papers.outgoing.tables import outgoing
-from office.sessions.documents.intake.tables import arrivals
+from office.sessions.documents.intake.tables import intake_files
 from tests.office.kit.files.sending import PDF
 from tests.office.oversight.draft_board.council import BUDGET, LEGAL, NEW
 from tests.office.papers.outgoing.papers import submitted
@@ -148,7 +148,7 @@ def appraise_for_the_next_session(council):
     council.accept("1:appraisal")
     Worker(house.office, house.doors.settings, [UNPACK]).run_due()
     assert council.dossier(2)[1] == (item, "verification", f"Báo cáo thẩm tra {NAME}")
-    assert house.rows(arrivals, "session", "item") == [(2, item)]
+    assert house.rows(intake_files, "session", "item") == [(2, item)]
     assert "Đã thẩm tra 1/1" in council.said("/office/sessions/2")
     line = f"07/06/2027 Báo cáo thẩm tra 9/BC-BKTNS trình Kỳ họp thứ 5 {BUDGET}"
     returns = "/office/papers/supervision_report/2027"

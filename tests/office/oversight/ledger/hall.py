@@ -25,7 +25,7 @@ from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.meeting import Item
 from office.decisions.record.resolutions.store import get_or_create_resolution, store_text
 from office.decisions.record.resolutions.tables import resolutions
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.kit.changes import change
 from office.papers.outgoing.tables import outgoing
 from office.text.official.document import Official

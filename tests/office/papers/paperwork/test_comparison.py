@@ -4,7 +4,7 @@ import pytest
 
 from office.papers.paperwork.comparison import Comparison
 from office.papers.paperwork.drafts import say
-from office.papers.paperwork.facts import RecordLine, Rule
+from office.papers.paperwork.facts import RecordBlock, Rule
 from office.papers.paperwork.rewording import words_in_place_of
 from office.text.official.prose import blocks_of, words_of
 
@@ -27,7 +27,7 @@ TASK = "- Rà soát các trạm y tế. Giao Sở Y tế thực hiện, hoàn th
 
 
 def compared(recorded, rule, written, **more):
-    record = [RecordLine(block, rule) for block in blocks_of(recorded)]
+    record = [RecordBlock(block, rule) for block in blocks_of(recorded)]
     return Comparison(record, blocks_of(written), **more)
 
 

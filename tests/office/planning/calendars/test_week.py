@@ -8,7 +8,7 @@ import pytest
 from db.engine import write
 from hub.auth.service import Door
 from office.planning.calendars.paths import LINES, PATH
-from office.planning.calendars.tables import lines
+from office.planning.calendars.tables import manual_entries
 from office.public.publishing.weeks.public import weeks
 from office.text.official.files import read_blocks
 from tests.hub.auth.hall import CLERK, HA
@@ -62,7 +62,7 @@ def test_a_published_line_is_marked_when_moved_and_goes_when_retitled(backoffice
         ({"title": "Họp kín"}, []),
     ):
         with write(backoffice.office) as connection:
-            connection.execute(lines.update().values(values))
+            connection.execute(manual_entries.update().values(values))
         assert marks(backoffice) == expected
 
 
@@ -112,7 +112,7 @@ def test_two_editors_of_a_line_keep_each_others_people(backoffice) -> None:
     assert second.fill_in(f"{LINES}/1", people=[], day="32/1").status_code == 400
     assert re.findall(r'name="people" value="(\w+)" checked', second.page) == [HA]
     second.fill_in(f"{LINES}/1", people=[HA], day="3/1/2090", place="Phòng 2")
-    assert backoffice.rows(lines, "people", "place") == [([HA], "Phòng 2")]
+    assert backoffice.rows(manual_entries, "people", "place") == [([HA], "Phòng 2")]
 
 
 def test_a_line_typed_again_is_added_only_when_confirmed(backoffice) -> None:
@@ -120,6 +120,6 @@ def test_a_line_typed_again_is_added_only_when_confirmed(backoffice) -> None:
     assert submit(backoffice, NEW, title="Họp Hòa giải", day="3/1/2090") == 303
     assert submit(backoffice, NEW, title="Họp Hòa giải", day="4/1/2090") == 303
     assert submit(backoffice, NEW, title="họp hoà giải.", day="03/01/2090") == 409
-    assert len(backoffice.rows(lines, "id")) == 2
+    assert len(backoffice.rows(manual_entries, "id")) == 2
     assert clerk.fill_in(NEW, _another="yes").status_code == 303
-    assert backoffice.rows(lines, "title")[2:] == [("họp hoà giải.",)]
+    assert backoffice.rows(manual_entries, "title")[2:] == [("họp hoà giải.",)]

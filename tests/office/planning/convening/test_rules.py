@@ -13,7 +13,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from office.planning.convening.calendar_file import calendar_file
 from office.planning.convening.queries import SentNotice
-from office.planning.convening.rules import AgendaLine, Event, agenda_entries, events_of, readiness
+from office.planning.convening.rules import AgendaEntry, Event, agenda_entries, events_of, readiness
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.office.planning.convening.notices import MEETING, SUMMONS
 from tests.office.sessions.members.council import SIX, at, council
@@ -27,7 +27,7 @@ def test_a_secret_item_and_its_parts_are_neutral_lines_and_a_dropped_one_is_none
     lines = agenda_entries(replace(MEETING, items=items), {"5"})
     assert [line.number for line in lines] == [1, 3, 4, 5, 6]
     assert lines[3:] == tuple(
-        AgendaLine(item=f"{n}", number=n, sitting="B2", secret=True) for n in (5, 6)
+        AgendaEntry(item=f"{n}", number=n, sitting="B2", secret=True) for n in (5, 6)
     )
 
 

@@ -16,7 +16,7 @@ from office.kit.database.verify import verify_tables
 from office.kit.jobs import enqueue
 from office.kit.jobs.tables import jobs
 from office.public.citizen_inbox.erased_mentions import MEND, UNKNOWN
-from office.public.submissions import data_requests, subjects
+from office.public.submissions import data_requests, targets
 from office.public.submissions.retention import FINISH, erase_content
 from office.public.submissions.tables import erasure_requests
 from office.public.subscriptions import store as subscriptions
@@ -133,7 +133,7 @@ def test_an_expired_sender_is_told_that_nothing_could_be_compared(citizen, publi
 def test_a_reporter_whom_an_earlier_release_erased_is_masked_once(citizen, public, house, street):
     report(citizen, public, contact={})
     with street.change() as tx:
-        asked = data_requests.ask(tx, subjects.load(tx.connection, "reporter:1"), in_person=True)
+        asked = data_requests.ask(tx, targets.load(tx.connection, "reporter:1"), in_person=True)
         erase_reporter(tx, 1)
         outcome = {"state": data_requests.State.ERASED, "kept": ["feedback.kept_case"]}
         data_requests.decide(tx, house.doors.settings, asked, **outcome)

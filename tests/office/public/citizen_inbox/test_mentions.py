@@ -23,7 +23,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import enqueue
 from office.public.citizen_inbox.receipts import reader_of_report
 from office.public.publishing.outcomes.public_texts import save_edits
-from office.public.submissions import subjects
+from office.public.submissions import targets
 from tests.office.papers.registers.desk import fill
 from tests.office.public.citizen_inbox.mentions_helpers import (
     VISIT,
@@ -194,7 +194,7 @@ def test_a_merged_report_is_checked_corrected_and_erased(citizen, house, street)
     link = f"/feedback/{street.case(case).code}#k={KEY}"
     assert "Đã vá, theo […]." in look_up(citizen.guest, link)
     with street.change() as tx:
-        subjects.erase(tx, house.doors.settings, subjects.load(tx.connection, "reporter:2"))
+        targets.erase(tx, house.doors.settings, targets.load(tx.connection, "reporter:2"))
     assert tables_with(house, "zzten") == []
     with street.change() as tx:
         cases.amend(tx, case, public=False)

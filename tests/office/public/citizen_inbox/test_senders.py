@@ -31,7 +31,7 @@ from office.papers.outgoing.tables import outgoing
 from office.public import citizen_inbox
 from office.public.citizen_inbox.senders import share_copied_reports
 from office.public.citizen_inbox.tables import items
-from office.public.submissions import data_requests, subjects
+from office.public.submissions import data_requests, targets
 from office.public.submissions.retention import erase_content
 from office.public.submissions.tables import erasure_requests, submissions
 from tests.office.casework.letters.counter import PATH, WHY, did, permit, receive
@@ -182,7 +182,7 @@ def test_an_upgrade_finishes_only_an_erasure_granted_after_the_letter(citizen, h
     def decide(submission: int, state: data_requests.State) -> None:
         """Like an earlier release, this does not reach the letter."""
         with street.change() as tx:
-            subject = subjects.load(tx.connection, f"submission:{submission}")
+            subject = targets.load(tx.connection, f"submission:{submission}")
             request = data_requests.ask(tx, subject, in_person=True)
             tx.update(erasure_requests, request, state=state, decided_on=street.today)
             if state == data_requests.State.ERASED:

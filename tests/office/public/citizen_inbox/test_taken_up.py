@@ -11,7 +11,7 @@ from office.casework.petitions import store as petitions
 from office.casework.petitions.likeness import lineage
 from office.casework.petitions.tables import petitions as petition_table
 from office.kit.database.tables import changed_rows
-from office.public.submissions import subjects
+from office.public.submissions import targets
 from office.public.submissions.retention import erase_content
 from tests.office.casework.letters.counter import WHY
 from tests.office.papers.registers.desk import fill
@@ -39,8 +39,8 @@ def permit(council) -> None:
 
 def erase(council, number=1) -> list[str]:
     with council.change() as tx:
-        subject = subjects.load(tx.connection, f"submission:{number}")
-        return subjects.erase(tx, council.settings, subject)
+        subject = targets.load(tx.connection, f"submission:{number}")
+        return targets.erase(tx, council.settings, subject)
 
 
 def scan_ids(council) -> list[int]:

@@ -2,15 +2,15 @@
 
 from office.kit.jobs import Job
 from office.public.citizen_inbox.jobs import CLOSE_ENDED
-from office.public.submissions import subjects
+from office.public.submissions import targets
 
 KEY = "k" * 32
 
 
 def erase(street, kind="submission") -> list[str]:
     with street.change() as tx:
-        subject = subjects.load(tx.connection, f"{kind}:1")
-        return subjects.erase(tx, street.house.doors.settings, subject)
+        subject = targets.load(tx.connection, f"{kind}:1")
+        return targets.erase(tx, street.house.doors.settings, subject)
 
 
 def close_ended(house) -> None:

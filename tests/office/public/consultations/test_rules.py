@@ -1,7 +1,7 @@
 """How a draft is split, and what became of its articles."""
 
 from office.decisions.record.resolutions.text.extraction import annexes_in, extract_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.public.consultations.rules import adopted_parts, fates, propose_pairs, split
 from office.text.official.document import Official
 

@@ -6,10 +6,10 @@ import pypdfium2 as pdfium
 import pytest
 
 from office.decisions.record.resolutions.checks import gap_checks
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.kit.fonts import printable
 from office.kit.word_text import gaps
-from office.sessions.documents.compare.summary import lines_of
+from office.sessions.documents.compare.summary import diffs_of
 from office.sessions.documents.fulltext.rules import page_terms_of
 from office.sessions.documents.rendering.page import process_page
 from office.text.official.files import read_draft
@@ -71,7 +71,7 @@ def test_signs_are_not_taken_for_letters_of_an_old_font():
 )
 def test_what_is_no_text_is_named_in_its_place(content, note):
     block = read_draft(word_file(run("Mức thu ") + content))[1][0]
-    [point] = gap_checks([Piece("p1", block)])
+    [point] = gap_checks([Fragment("p1", block)])
     assert (point.matter.text, point.keys) == (f"Mức thu {note}", ["p1"])
     assert read(run("Mức thu") + f"<w:del>{content}</w:del>") == ["Mức thu"]
 
@@ -104,6 +104,6 @@ def test_the_pages_that_libreoffice_prints_say_the_same(tmp_path):
     page = printed(draft)
     assert texts_of(page) == read(*content)
     for other, share in zip(page[1:3], ("2/3", "3/1"), strict=True):
-        lines = lines_of([page[:1]], [[other]])
+        lines = diffs_of([page[:1]], [[other]])
         assert [line.new.text for line in lines if line.counts and line.new] == [f"Có {share}."]
     assert f"Tỷ lệ {gaps.PICTURE} mỗi năm." in texts_of(printed(convert(draft, "doc")))

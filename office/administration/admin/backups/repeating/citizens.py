@@ -18,11 +18,11 @@ from office.public.citizen_inbox.matters import submission_and_reporter
 from office.public.citizen_inbox.tables import items
 from office.public.sender_data import operations
 from office.public.sender_data.queries import find_sender
-from office.public.submissions import data_requests, erasure, subjects
+from office.public.submissions import data_requests, erasure, targets
 from office.public.submissions.data_requests import Kind, State
 from office.public.submissions.retention import erase_content
-from office.public.submissions.subjects import REPORTER, SUBMISSION, RequestSubject, name_of
 from office.public.submissions.tables import erasure_requests, request_notes, submissions
+from office.public.submissions.targets import REPORTER, SUBMISSION, RequestTarget, name_of
 from office.public.subscriptions import store as following
 from office.public.subscriptions.tables import subscribers, subscriptions
 from office.text.privacy.tables import reissues
@@ -42,7 +42,7 @@ def repeat_requests(offices: Offices) -> Iterator[Finding]:
         if kind is Kind.COPY or done[name, kind] >= 0:
             continue
         with offices.staged.connect() as connection:
-            subject = subjects.load(connection, name or request.subject)
+            subject = targets.load(connection, name or request.subject)
         if subject and name and kind in _LATER:
             yield _repeat(offices, subject, request)
         elif subject:
@@ -53,11 +53,11 @@ def _kind(request: Row[Any]) -> Kind:
     return Kind(request.kind or Kind.ERASURE)  # the only kind of the earliest releases
 
 
-def _label(subject: RequestSubject) -> str:
+def _label(subject: RequestTarget) -> str:
     return f"#{subject.id} · {subject.sent_on:%d/%m/%Y}"
 
 
-def _repeat(offices: Offices, subject: RequestSubject, request: Row[Any]) -> Finding:
+def _repeat(offices: Offices, subject: RequestTarget, request: Row[Any]) -> Finding:
     """Enter a request and grant it. If that is refused, as without the keys, leave it waiting."""
     kind = _kind(request)
     with offices.change() as tx:
@@ -79,9 +79,7 @@ def _repeat(offices: Offices, subject: RequestSubject, request: Row[Any]) -> Fin
     return Finding(_LATER[kind], _label(subject))
 
 
-def _object(
-    tx: Change, offices: Offices, subject: RequestSubject, id: int, done: list[str]
-) -> None:
+def _object(tx: Change, offices: Offices, subject: RequestTarget, id: int, done: list[str]) -> None:
     """Take the measures of a granted objection again. The citizen has been told already."""
     sender = find_sender(tx.connection, offices.settings, subject)
     for name, stop in operations.STOPS.items():
@@ -91,7 +89,7 @@ def _object(
     tx.update(erasure_requests, id, state=State.GRANTED, kept=done)
 
 
-def _erase_own_words(tx: Change, subject: RequestSubject) -> None:
+def _erase_own_words(tx: Change, subject: RequestTarget) -> None:
     """Erase all that needs no key: a sender's contact, words and files."""
     submission, reporter = submission_and_reporter(tx.connection, subject.kind, subject.id)
     if reporter:
@@ -108,7 +106,7 @@ def repeat_expiries(offices: Offices) -> Iterator[Finding]:
     ids = [row.id for row in intact if row.key in erased]
     for some in chunked(ids):
         with offices.change() as tx:
-            found = subjects.load_all(tx.connection, (name_of(SUBMISSION, id) for id in some))
+            found = targets.load_all(tx.connection, (name_of(SUBMISSION, id) for id in some))
             erase_content(tx.connection, some, tx.now)
         yield from (Finding(Later.ERASURE, _label(subject)) for subject in found.values())
 

@@ -17,7 +17,7 @@ from hub.settings import Settings
 from office.kit.database.backup import extract
 
 
-class Place(NamedTuple):
+class DataSource(NamedTuple):
     """A data folder that nobody needs to serve, or a database."""
 
     folder: Path
@@ -37,7 +37,7 @@ class Place(NamedTuple):
             engine.dispose()
 
 
-def replaced_places(settings: Settings) -> list[Place]:
+def replaced_places(settings: Settings) -> list[DataSource]:
     """Return what earlier restores have set aside here, and then what this one replaces."""
     data = settings.data_dir.resolve()
     folders = [data]
@@ -46,8 +46,8 @@ def replaced_places(settings: Settings) -> list[Place]:
         lost = council.parent.parent.glob(f"before-restore-*/councils/{council.name}/data")
         folders = [*sorted(lost), *sorted(council.glob("data-before-*")), council / "data", data]
     with_asides = (found for one in folders for found in (*sorted(one.glob("before-*")), one))
-    places = [Place(folder) for folder in dict.fromkeys(with_asides)]
-    places += [Place(data, settings.database_url)] if settings.database_url else []
+    places = [DataSource(folder) for folder in dict.fromkeys(with_asides)]
+    places += [DataSource(data, settings.database_url)] if settings.database_url else []
     return [place for place in places if place.has(LIVE_FILE) or place.has(OFFICE_FILE)]
 
 
@@ -61,9 +61,9 @@ def later_backups(backup: Path) -> list[Path]:
 
 
 @contextmanager
-def open_backup(backup: Path, key: Key | None) -> Iterator[Place]:
+def open_backup(backup: Path, key: Key | None) -> Iterator[DataSource]:
     with unpacked(backup, key) as whole, TemporaryDirectory(prefix="nghitruong-") as scratch:
         if not whole.is_dir():
             read_back(whole, Path(scratch))
             extract(whole, Path(scratch))
-        yield Place(whole if whole.is_dir() else Path(scratch))
+        yield DataSource(whole if whole.is_dir() else Path(scratch))

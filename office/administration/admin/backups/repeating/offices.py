@@ -14,8 +14,8 @@ from hub.settings import Settings
 from office.casework.feedback.tables import reporters
 from office.kit.changes import Change, change
 from office.kit.database.tables import changed_rows
-from office.public.submissions.subjects import REPORTER, SUBMISSION, name_of
 from office.public.submissions.tables import submissions
+from office.public.submissions.targets import REPORTER, SUBMISSION, name_of
 
 type Rows = Sequence[Row[Any]]
 

@@ -27,7 +27,7 @@ from office.papers.incoming.tables import incoming
 from office.papers.outgoing import paper as outgoing_paper
 from office.papers.outgoing.tables import outgoing
 from office.papers.registers.books import IN, OUT
-from office.public.submissions.subjects import REPORTER, name_of
+from office.public.submissions.targets import REPORTER, name_of
 from office.sessions.documents.dossiers.paths import item_path
 from office.sessions.documents.dossiers.secrecy import NAMELESS, redact_documents
 from office.sessions.documents.operations import mark_paper_item

@@ -35,7 +35,11 @@ from office.administration.admin.backups.repeating import (
     public,
     secrecy,
 )
-from office.administration.admin.backups.repeating.newer import Place, later_backups, open_backup
+from office.administration.admin.backups.repeating.newer import (
+    DataSource,
+    later_backups,
+    open_backup,
+)
 from office.administration.admin.backups.repeating.offices import Offices
 from office.kit.changes import change
 from office.kit.council.profile import call_with_profile
@@ -88,7 +92,7 @@ class CaughtUp(NamedTuple):
     new_administrator: str = ""  # the login of the one that was added, since none was left
 
 
-def catch_up(folder: Path, backup: Path, places: Sequence[Place]) -> CaughtUp:
+def catch_up(folder: Path, backup: Path, places: Sequence[DataSource]) -> CaughtUp:
     """Repeat what later backups and `places` have taken back, and end the staff's sign-ins.
 
     `folder` holds the staged `backup`, and its keys if they are at hand. The newest place is last.
@@ -121,7 +125,7 @@ class _Staged:
         self._live.dispose()
         self._office.dispose()
 
-    def follow_places(self, places: Sequence[Place]) -> None:
+    def follow_places(self, places: Sequence[DataSource]) -> None:
         is_newest = True
         for place in reversed(places):
             if self.follow(place) in (Lineage.FORKED, Lineage.CONTINUED) and is_newest:
@@ -146,7 +150,7 @@ class _Staged:
             low, high = (at + 1, high) if continued else (low, at)
             at = (low + high) // 2
 
-    def follow(self, place: Place, name: str = "") -> Lineage:
+    def follow(self, place: DataSource, name: str = "") -> Lineage:
         """Repeat what one source has taken back, and return how it relates to the backup."""
         name = name or ("PostgreSQL" if place.database_url else place.folder.name)
         lineage = Lineage.FOREIGN
@@ -159,7 +163,7 @@ class _Staged:
                 call_with_profile(profile, self._follow_office, place, lineage, name)
         return lineage
 
-    def _follow_record(self, place: Place) -> Lineage:
+    def _follow_record(self, place: DataSource) -> Lineage:
         with place.connect(LIVE_FILE) as newer, write(self._live) as restored:
             if not inspect(newer).has_table(audit.name):  # a new database
                 return Lineage.FOREIGN
@@ -174,7 +178,7 @@ class _Staged:
         self._findings += findings
         return lineage
 
-    def _follow_office(self, place: Place, lineage: Lineage, name: str) -> None:
+    def _follow_office(self, place: DataSource, lineage: Lineage, name: str) -> None:
         if self._digests is None:
             with self._office.connect() as connection:
                 self._digests = _digests_of(connection)

@@ -3,16 +3,16 @@
 import re
 from collections.abc import Sequence
 
-from office.decisions.record.resolutions.text.orders import Order, Verb
-from office.decisions.record.resolutions.text.pieces import (
+from office.decisions.record.resolutions.text.fragments import (
     LETTERS,
-    Piece,
+    Fragment,
     below,
     mark_in,
     parse_blocks,
     rewritten,
     units_of,
 )
+from office.decisions.record.resolutions.text.orders import Order, Verb
 from office.sessions.documents.compare.clauses import Place
 
 _MARKED = ("Điều {}. {}", "{}. {}", "{}) {}")
@@ -29,7 +29,7 @@ class Amending:
     a clause with all its points.
     """
 
-    def __init__(self, draft: Sequence[Piece], *, literal: bool = False) -> None:
+    def __init__(self, draft: Sequence[Fragment], *, literal: bool = False) -> None:
         self._literal = literal
         self.fragments = list(draft)
         self._units = units_of(draft)
@@ -106,7 +106,7 @@ class Amending:
         end = self._past_additions(spots[-1] + 1, order.place.level + 1)
         if len(spots) != end - spots[0]:  # another amendment has added to it
             raise Doubt("collides")
-        fragments: list[Piece] = []
+        fragments: list[Fragment] = []
         if order.verb is Verb.REWRITE:
             is_whole = self._literal and order.new.endswith((".", ";"))
             if len(keys) > 1 and len(parse_blocks(order.new)) == 1 and not is_whole:
@@ -135,7 +135,7 @@ class Amending:
             raise Doubt("no_place")
         end = self._past_additions(spots[-1] + 1, place.level)
         annex, blocks = self.fragments[spots[-1]].annex, parse_blocks(_with_number(order))
-        fragments = [Piece(f"{stem}-{at}", block, annex) for at, block in enumerate(blocks)]
+        fragments = [Fragment(f"{stem}-{at}", block, annex) for at, block in enumerate(blocks)]
         self.fragments[end:end] = fragments
         return [fragment.key for fragment in fragments]
 

@@ -6,7 +6,7 @@ from itertools import takewhile, zip_longest
 
 from msgspec import Struct
 
-from office.decisions.record.resolutions.text.pieces import tidy
+from office.decisions.record.resolutions.text.fragments import tidy
 from office.kit.formats import parse_list
 from office.kit.text import capfirst
 from office.papers.outgoing.recipients import MOST_RECIPIENTS

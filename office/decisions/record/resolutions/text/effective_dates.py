@@ -14,7 +14,7 @@ from office.decisions.record.resolutions.text.application import (
     is_provision,
     period_in,
 )
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.sessions.documents.compare.quotations import blank_quotations, quoted_positions
 from office.text.official.document import Paragraph, Style
 
@@ -66,7 +66,7 @@ class EffectiveDate(NamedTuple):
     period: str = ""  # as written, if the text names one instead of a day
 
 
-def effective_dates(fragments: Sequence[Piece], adopted: date) -> Iterator[EffectiveDate]:
+def effective_dates(fragments: Sequence[Fragment], adopted: date) -> Iterator[EffectiveDate]:
     """Yield the days of effect that a text states, except other papers' and quoted ones."""
     quoted = quoted_positions([fragment.text for fragment in fragments])
     for position, fragment in enumerate(fragments):
@@ -83,7 +83,7 @@ def effective_dates(fragments: Sequence[Piece], adopted: date) -> Iterator[Effec
 
 
 def _stated(
-    fragment: Piece, verb: re.Match[str], before: str, adopted: date
+    fragment: Fragment, verb: re.Match[str], before: str, adopted: date
 ) -> EffectiveDate | None:
     """Return the day of effect that follows a verb, or None if the sentence states none."""
     after, force = fragment.text[verb.end() : verb.end() + CONTEXT], bool(verb["force"])
@@ -100,7 +100,7 @@ def _stated(
     return EffectiveDate(fragment.key, verb.end(), day or first, exact, False, False, period)
 
 
-def main_date(fragments: Sequence[Piece], adopted: date) -> EffectiveDate | None:
+def main_date(fragments: Sequence[Fragment], adopted: date) -> EffectiveDate | None:
     """Return the day of effect of the resolution as a whole, if the text states it.
 
     Without "có hiệu lực", the day from which it is carried out counts.

@@ -7,7 +7,7 @@ from datetime import date
 from hub.catalogue import text
 from hub.record.shapes import SessionRecord
 from office.decisions.record.resolutions.text.effective_dates import main_date
-from office.decisions.record.resolutions.text.pieces import ENACTED, Piece, tidy
+from office.decisions.record.resolutions.text.fragments import ENACTED, Fragment, tidy
 from office.text.official.document import Official, Paragraph, Style
 from office.text.official.texts import dated, issuer, session_ordinal
 
@@ -20,23 +20,23 @@ _BLANK = re.compile(r"\b(?:số|ngày|tháng|năm):? ?(?:…|\.{3}|__)|\bsố /|
 _END = re.compile(r"\s*\.?\s*/\s*\.$")
 
 
-def blanks_in(fragments: Sequence[Piece]) -> list[str]:
+def blanks_in(fragments: Sequence[Fragment]) -> list[str]:
     return [p.key for p in fragments if isinstance(p.block, Paragraph) and _BLANK.search(p.text)]
 
 
 def add_enacting_text(
-    fragments: Sequence[Piece],
+    fragments: Sequence[Fragment],
     session: SessionRecord,
     adopted: date,
     effective: date,
     *,
     heading: bool = True,
-) -> list[Piece]:
+) -> list[Fragment]:
     """Return the text with the council's name, the enacting clause and the day of effect."""
     passed = text("vi", "resolutions.clause", by=" ".join(_council(session)), day=dated(adopted))
     body = [_filled(fragment, passed, effective) for fragment in fragments if not fragment.annex]
     if not any(passed in fragment.text for fragment in body):
-        body.append(Piece(CLAUSE, Paragraph(f"{passed}.")))
+        body.append(Fragment(CLAUSE, Paragraph(f"{passed}.")))
     if not main_date(body, adopted):
         effect = text("vi", "resolutions.clause_effect", clause=passed, day=dated(effective))
         body = [p.saying(p.text.replace(passed, effect)) if passed in p.text else p for p in body]
@@ -45,7 +45,7 @@ def add_enacting_text(
     council, when = _council(session)
     heads = (" ".join(issuer(council)), when.upper()) if heading else ()
     above = [
-        Piece(f"by{at}", Paragraph(head, Style.CENTRED)) for at, head in enumerate(heads) if head
+        Fragment(f"by{at}", Paragraph(head, Style.CENTRED)) for at, head in enumerate(heads) if head
     ]
     return [*above, *body, *(fragment for fragment in fragments if fragment.annex)]
 
@@ -56,7 +56,7 @@ def has_heading(official: Official, session: SessionRecord) -> bool:
     return official.blocks[:1] == (Paragraph(" ".join(issuer(council)), Style.CENTRED),)
 
 
-def _filled(fragment: Piece, passed: str, effective: date) -> Piece:
+def _filled(fragment: Fragment, passed: str, effective: date) -> Fragment:
     """Return a paragraph with its enacting clause and any blank day of effect filled in."""
     if not isinstance(fragment.block, Paragraph):
         return fragment

@@ -7,9 +7,9 @@ from itertools import groupby, pairwise
 from msgspec.structs import replace
 
 from office.decisions.record.resolutions.text.details import Details, details_in
-from office.decisions.record.resolutions.text.pieces import (
+from office.decisions.record.resolutions.text.fragments import (
     BASIS,
-    Piece,
+    Fragment,
     mark_in,
     paragraph,
     parse_blocks,
@@ -32,9 +32,9 @@ _MOTTO = re.compile(r"CỘNG H[ÒO][AÀ] XÃ HỘI")
 SHORT = 60  # letters: a name or a heading, not a line that a page has cut
 
 
-def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Piece]]:
+def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Fragment]]:
     """Return a draft's title and recipients, and its fragments."""
-    fragments = [Piece(f"p{at}", _normalize(block)) for at, block in enumerate(blocks, 1)]
+    fragments = [Fragment(f"p{at}", _normalize(block)) for at, block in enumerate(blocks, 1)]
     fragments = [fragment for fragment in fragments if not _is_label(fragment)]
     details = details_in(blocks)
     starts = (at for at, fragment in enumerate(fragments) if _begins_body(fragment, details.title))
@@ -43,10 +43,10 @@ def extract_draft(blocks: Sequence[Block]) -> tuple[Details, list[Piece]]:
     return details, [*_with_bases(rest[:end]), *_annexes(rest[end:])]
 
 
-def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
+def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Fragment]:
     """Return a file of its own as an annex: without letterhead, but with a label and a title."""
     fragments = [
-        Piece(f"{key}-{at}", _normalize(block), annex=True) for at, block in enumerate(blocks, 1)
+        Fragment(f"{key}-{at}", _normalize(block), annex=True) for at, block in enumerate(blocks, 1)
     ]
     fragments = [
         fragment
@@ -59,7 +59,7 @@ def extract_annex(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
     heads = ("Phụ lục",) if titled else ("Phụ lục", title)
     above = (Paragraph(head, Style.CENTRED) for head in heads)
     return [
-        *(Piece(f"{key}-h{at}", entry, annex=True) for at, entry in enumerate(above)),
+        *(Fragment(f"{key}-h{at}", entry, annex=True) for at, entry in enumerate(above)),
         *fragments,
     ]
 
@@ -73,13 +73,13 @@ def _normalize(block: Block) -> Block:
     return paragraph(_ATTACHED.sub(r"\1 này)", tidy(block.text)), block)
 
 
-def _is_label(fragment: Piece) -> bool:
+def _is_label(fragment: Fragment) -> bool:
     """Return whether a paragraph is empty, or only says that this is a draft."""
     bare = fragment.text.strip("| ")
     return isinstance(fragment.block, Paragraph) and (not bare or bool(DRAFT_LABEL.fullmatch(bare)))
 
 
-def _begins_body(fragment: Piece, title: str) -> bool:
+def _begins_body(fragment: Fragment, title: str) -> bool:
     """Return whether a fragment is a sentence of the body, not letterhead or title."""
     if fragment.text.rstrip(".") in title:
         return False
@@ -87,13 +87,13 @@ def _begins_body(fragment: Piece, title: str) -> bool:
     return sentence or bool(_BEGINS.match(fragment.text))
 
 
-def _ends_body(fragment: Piece) -> bool:
+def _ends_body(fragment: Fragment) -> bool:
     """Return whether a fragment begins the signature, the recipients or an annex."""
     first = fragment.text.partition("\n")[0]
     return bool(_SIGNED.search(first) or _LABEL.fullmatch(first) or _ATTACHMENT.match(first))
 
 
-def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
+def _with_bases(body: Sequence[Fragment]) -> Iterator[Fragment]:
     """Yield the body, with the legal bases before the first article styled as such."""
     before = True
     for fragment in body:
@@ -106,7 +106,7 @@ def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
             yield fragment
 
 
-def _annexes(tail: Sequence[Piece]) -> list[Piece]:
+def _annexes(tail: Sequence[Fragment]) -> list[Fragment]:
     """Return what follows the recipients and signature, marked as annex.
 
     Anything doubtful is kept, because a lost annex would go unnoticed.
@@ -119,7 +119,7 @@ def _annexes(tail: Sequence[Piece]) -> list[Piece]:
     ]
 
 
-def _is_signature(fragment: Piece) -> bool:
+def _is_signature(fragment: Fragment) -> bool:
     """Return whether a fragment after the body looks like part of the recipients or signature."""
     if _ANNEX.match(fragment.text):
         return False
@@ -130,7 +130,7 @@ def _is_signature(fragment: Piece) -> bool:
     return fragment.text.startswith(("-", "–", "+")) or len(fragment.text) < SHORT
 
 
-def annexes_in(fragments: Sequence[Piece]) -> Iterator[Annex]:
+def annexes_in(fragments: Sequence[Fragment]) -> Iterator[Annex]:
     """Yield a text's annexes, each with its title.
 
     The form prints `Phụ lục II` itself, so the line below such a label is the title.

@@ -5,13 +5,13 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 
 from office.decisions.record.resolutions.text.amendments import Amending, Doubt
-from office.decisions.record.resolutions.text.orders import order_of, place_in
-from office.decisions.record.resolutions.text.pieces import (
-    Piece,
+from office.decisions.record.resolutions.text.fragments import (
+    Fragment,
     citing,
     renumber_fragments,
     rewritten,
 )
+from office.decisions.record.resolutions.text.orders import order_of, place_in
 from office.papers.paperwork.figures import changed_figures
 
 REFERENCES = "references"
@@ -70,14 +70,14 @@ class Point(Struct, kw_only=True):
 class RevisedText(Struct, frozen=True, kw_only=True):
     """The text as it stands. An edit is `lapsed` if what it was made for has changed."""
 
-    fragments: list[Piece]
+    fragments: list[Fragment]
     points: list[Point]
     edits: list[Edit]
     lapsed: list[Edit]
 
 
 def revise_draft(
-    draft: Sequence[Piece], matters: Iterable[Matter], edits: Iterable[Edit]
+    draft: Sequence[Fragment], matters: Iterable[Matter], edits: Iterable[Edit]
 ) -> RevisedText:
     """Apply the amendments among `matters` to a draft, and then the edits that still fit."""
     amending = Amending(draft)
@@ -115,7 +115,7 @@ def net_changes(edits: Iterable[Edit]) -> list[tuple[str, str]]:
     return [(was, now) for was, now in changes if was != now]
 
 
-def apply_edit(fragments: list[Piece], edit: Edit) -> list[Piece]:
+def apply_edit(fragments: list[Fragment], edit: Edit) -> list[Fragment]:
     """Return the fragments with one edit applied, and renumbered."""
     at = [fragment.key for fragment in fragments].index(edit.key)
     new = rewritten(fragments[at], edit.text, f"e{edit.number}")

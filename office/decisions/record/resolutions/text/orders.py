@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from office.decisions.record.resolutions.text.pieces import below, tidy
+from office.decisions.record.resolutions.text.fragments import below, tidy
 from office.sessions.documents.compare.clauses import Place
 
 _ONE = r"(?:điều \d+[a-zđ]?|khoản \d+[a-zđ]?|điểm [a-zđ]\d?)(?!\w)\)?"

@@ -13,21 +13,23 @@ from msgspec.structs import replace
 
 from hub.errors import UserError
 from office.decisions.record.resolutions.text.final_text import MOST_EDITS, Edit, apply_edit
-from office.decisions.record.resolutions.text.pieces import Piece, mark_in, tidy
+from office.decisions.record.resolutions.text.fragments import Fragment, mark_in, tidy
 from office.kit.fonts import clean_for_print
 from office.papers.paperwork.rewording import keeps_verdict
 from office.papers.paperwork.tokens import people_in
 from office.text.official.document import Block, Picture
 
-Pair = tuple[Piece | None, Piece | None]  # a printed fragment, and what the file has in its place
+Pair = tuple[
+    Fragment | None, Fragment | None
+]  # a printed fragment, and what the file has in its place
 LEAST_ALIKE = 0.5
 _WORD = re.compile(r"\s*(?:\w+|\S)")  # or one sign, with the space before it
 
 
 def edits_from(
     blocks: Sequence[Block],
-    fragments: list[Piece],
-    as_printed: Callable[[list[Piece]], list[Piece]],
+    fragments: list[Fragment],
+    as_printed: Callable[[list[Fragment]], list[Fragment]],
     first: Edit,
 ) -> list[Edit]:
     """Return the edits after which `fragments` print as `blocks`.
@@ -35,10 +37,10 @@ def edits_from(
     Each has the reason of `first`.
     """
 
-    def body() -> list[Piece]:
+    def body() -> list[Fragment]:
         return [fragment for fragment in as_printed(fragments) if not fragment.annex]
 
-    uploaded = [fragment for block in blocks if _wording(fragment := Piece("", block))]
+    uploaded = [fragment for block in blocks if _wording(fragment := Fragment("", block))]
     require_same_people(
         *("\n".join(fragment.text for fragment in side) for side in (body(), uploaded))
     )
@@ -65,8 +67,8 @@ def edits_from(
 def _without_filling(
     written: str,
     key: str,
-    fragments: list[Piece],
-    as_printed: Callable[[list[Piece]], list[Piece]],
+    fragments: list[Fragment],
+    as_printed: Callable[[list[Fragment]], list[Fragment]],
 ) -> str:
     """Return a fragment's new text with the draft's own words where printing had filled in others.
 
@@ -126,26 +128,28 @@ def require_same_verdict(voted: str, written: str) -> None:
         raise UserError("resolutions.verdict_fixed")
 
 
-def _wording(fragment: Piece) -> str:
+def _wording(fragment: Fragment) -> str:
     """Return a fragment's words without what printing adds or changes."""
     if isinstance(fragment.block, Picture):
         return "[…]"
     return tidy(clean_for_print(fragment.text)).replace("./.", ".")
 
 
-def _unnumbered(fragment: Piece) -> str:
+def _unnumbered(fragment: Fragment) -> str:
     """Return a fragment's words without its leading number."""
     _, mark = mark_in(words := _wording(fragment))
     return words[mark.end() :] if mark else words
 
 
-def _likeness(*sides: Sequence[Piece]) -> float:
+def _likeness(*sides: Sequence[Fragment]) -> float:
     """Return the share of the words of the longer side that the other has too."""
     left, right = ({word for fragment in side for word in fragment.text.split()} for side in sides)
     return len(left & right) / max(len(left), len(right), 1)
 
 
-def _pairs(old: list[Piece], new: list[Piece], wording: Callable[[Piece], str]) -> Iterator[Pair]:
+def _pairs(
+    old: list[Fragment], new: list[Fragment], wording: Callable[[Fragment], str]
+) -> Iterator[Pair]:
     """Pair the fragments in their order. An unchanged one is paired with itself."""
     matcher = SequenceMatcher(None, [*map(wording, old)], [*map(wording, new)], autojunk=False)
     for how, a, b, c, d in matcher.get_opcodes():
@@ -157,7 +161,7 @@ def _pairs(old: list[Piece], new: list[Piece], wording: Callable[[Piece], str]) 
             yield from _pair_changed(old[a:b], new[c:d])
 
 
-def _pair_changed(old: list[Piece], new: list[Piece]) -> Iterator[Pair]:
+def _pair_changed(old: list[Fragment], new: list[Fragment]) -> Iterator[Pair]:
     """Pair changed neighbours by position, or by their words where some are added or gone."""
     places = product(range(len(old)), range(len(new))) if len(old) != len(new) else ()
     shares = {(a, b): _likeness([old[a]], [new[b]]) for a, b in places}
@@ -169,7 +173,7 @@ def _pair_changed(old: list[Piece], new: list[Piece]) -> Iterator[Pair]:
         yield from zip_longest(old[a:c], new[b:d])
 
 
-def _new_lines(pairs: Iterator[Pair], fragments: list[Piece]) -> dict[str, list[str | None]]:
+def _new_lines(pairs: Iterator[Pair], fragments: list[Fragment]) -> dict[str, list[str | None]]:
     """Return the lines that replace each changed fragment. None stands for the fragment as it is.
 
     A new line joins the fragment above it. What the journal adds to the text has no fragment to
@@ -187,7 +191,7 @@ def _new_lines(pairs: Iterator[Pair], fragments: list[Piece]) -> dict[str, list[
     return {key: new_lines for key, new_lines in lines.items() if new_lines != [None]}
 
 
-def _typed(fragment: Piece) -> str:
+def _typed(fragment: Fragment) -> str:
     """Return a fragment as the editor holds it: a paragraph or a table's row on each line."""
     rows = fragment.text.replace("|\n|", "|\0|").split("\0")
     return "\n".join(map(tidy, rows)).replace("./.", ".")

@@ -24,7 +24,7 @@ from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
 from office.sessions.documents.access import KEEPERS, Reader, findable, of_withdrawn_business
 from office.sessions.documents.dossiers.bundle.storage import FOLDER
-from office.sessions.documents.dossiers.folders import DossierVersion, papers_where
+from office.sessions.documents.dossiers.folders import DossierVersion, documents_where
 from office.sessions.documents.redaction.remarks import hidden_content
 from office.sessions.documents.rules import Kind, State
 from office.sessions.documents.tables import documents, renditions, versions
@@ -73,7 +73,7 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     wanted = findable(office) & (documents.c.session == order.session)
     wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")
     wanted &= ~of_withdrawn_business()
-    filed = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
+    filed = documents_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
     digests = {
         digest for document in filed for digest in (document.latest.pdf, document.latest.source)
     }

@@ -18,7 +18,7 @@ from office.oversight.centre.api_keys import keys
 from office.oversight.centre.api_keys.tables import api_keys
 from office.papers.incoming.paper import erase_secret as erase_paper
 from office.papers.incoming.tables import incoming
-from office.public.submissions import data_requests, erasure, store, subjects
+from office.public.submissions import data_requests, erasure, store, targets
 from office.public.submissions.codes import submission_in
 from office.public.submissions.tables import erasure_requests, submissions
 from office.public.subscriptions import store as following
@@ -91,7 +91,7 @@ def ask_question(house, key: str) -> None:
 
 def erase_question(house, id: int) -> None:
     with change(house.office, THE_HUB, house.now) as tx:
-        subject = subjects.load(tx.connection, f"submission:{id}")
+        subject = targets.load(tx.connection, f"submission:{id}")
         request = data_requests.ask(tx, subject, in_person=True)
         erasure.carry_out(tx, house.doors.settings, request)
 

@@ -15,7 +15,7 @@ from office.kit.database.verify import needed_files
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.queue import LEASE
-from office.sessions.documents.intake.archives import MOST_FILES, Piece
+from office.sessions.documents.intake.archives import MOST_FILES, UploadedFile
 from tests.office.decisions.library.act_import.helpers import (
     count_stored,
     decide,
@@ -31,7 +31,7 @@ THREE = {f"{name}.txt": resolution(number) for number, name in enumerate("abc", 
 
 def test_an_archive_may_hold_more_files_than_a_sessions_papers(tmp_path):
     content = zip_of({f"{number}.txt": "a" for number in range(MOST_FILES + 1)})
-    whole = Piece("", "all.zip", len(content), BytesIO(content))
+    whole = UploadedFile("", "all.zip", len(content), BytesIO(content))
     assert next(unpack(settings.load(tmp_path, files_spare_mb=0), whole)).name == "0.txt"
 
 

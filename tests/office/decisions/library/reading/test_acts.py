@@ -7,7 +7,7 @@ import pytest
 
 from office.decisions.library.reading.acts import read_act
 from office.decisions.library.reading.paragraphs import paragraphs_of
-from office.decisions.record.resolutions.text.pieces import Piece, paragraph, units_of
+from office.decisions.record.resolutions.text.fragments import Fragment, paragraph, units_of
 from tests.fuzz.limits import processor_limit
 from tests.office.decisions.library.act_import.samples import resolution
 from tests.office.decisions.library.reading.acts_helpers import BODY, LETTERHEAD
@@ -89,7 +89,7 @@ def test_a_law_needs_only_its_name(heading):
 @pytest.mark.parametrize("stray", ["", "”"])
 def test_a_quotation_hides_only_what_it_quotes(quotation, stray):
     lines = ["Điều 1. Sửa đổi:", *quotation.split("\n"), "Điều 2. Giao", f"Điều 3. Hết{stray}"]
-    units = units_of([Piece(line, paragraph(line)) for line in lines])
+    units = units_of([Fragment(line, paragraph(line)) for line in lines])
     assert [line for line in lines if units[line].level] == [lines[0], *lines[-2:]]
 
 

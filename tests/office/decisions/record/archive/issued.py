@@ -13,7 +13,7 @@ from office.decisions.record.minutes.rules import fingerprint_minutes
 from office.decisions.record.resolutions import submission as resolutions
 from office.decisions.record.resolutions.store import find_resolution, store_text
 from office.decisions.record.resolutions.sync import follow
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.papers.outgoing.tables import outgoing
 from office.sessions.documents.operations import mark_paper_item
 from office.text.official.document import Paragraph, Style
@@ -40,7 +40,7 @@ def issue_all(data: Path) -> None:
         account = account_in(papers.settings, papers.office, 1)
         follow(papers.office, papers.settings, account, 0)
         with papers.change() as tx:
-            draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
+            draft = [Fragment(str(key), block) for key, block in enumerate(DRAFT)]
             store_text(tx.connection, find_resolution(tx.connection, 1, "nq").id, draft=draft)
         submit_and_issue(papers, account, ["nq"])
 

@@ -6,7 +6,7 @@ import pytest
 
 from hub.catalogue import text
 from hub.meeting.kinds import VoteStage
-from office.decisions.record.drafting.lines import DraftParagraph
+from office.decisions.record.drafting.wording import DraftParagraph
 from office.decisions.record.minutes.checks import JournalCheck
 from office.decisions.record.minutes.rules import Entry, ManualEdit, apply_edits
 from office.text.official.document import Style

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES
 from hub.errors import UserError
-from office.decisions.record.drafting.lines import DraftParagraph, Wording
+from office.decisions.record.drafting.wording import DraftParagraph, Wording
 from office.decisions.record.minutes import margin_notes, operations, paper, word
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.queries import minutes_of
@@ -16,9 +16,9 @@ from office.decisions.record.minutes.rules import (
     ManualEdit,
     apply_edits,
     fingerprint_minutes,
-    lines_of,
     normalize_paragraph,
     of_closed_sittings,
+    paragraphs_of,
     tidy,
 )
 from office.decisions.record.minutes.settings_views import PATH, spelled, stored_form
@@ -87,7 +87,7 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     returned = returned_in(official_docx(out if has_origin else replace(out, origin="")))
     assert taken_back(office_db, account, returned) == 0
     blocks = returned.blocks
-    lines = enumerate(lines_of(before.entries))
+    lines = enumerate(paragraphs_of(before.entries))
     free = [at for at, line in lines if not (line.figures or line.key.startswith("item:"))]
     blocks[free[-3]], blocks[free[-4]] = Table(("A", "B"), (("1", "2"),)), Picture(b"", "")
     blocks[free[-5]] = replace(blocks[free[-5]], bold=(blocks[free[-5]].text[:3],))
@@ -96,7 +96,7 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     blocks[free[5] : free[5] + 1] = typed
     blocks.insert(free[4], blocks.pop(free[2]))
     assert taken_back(office_db, account, returned)
-    after = lines_of(minutes(office_db, account).entries)
+    after = paragraphs_of(minutes(office_db, account).entries)
     assert [normalize_paragraph(one.block) for one in after] == list(
         map(normalize_paragraph, word.paragraphs_in(blocks))
     )
@@ -107,14 +107,14 @@ def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, accou
     now = minutes(office_db, account)
     entry = next(one for one in now.entries if one.paragraph.figures and one.paragraph.bold)
     for words in ("", f"{entry.paragraph.text} 3 phiếu.", f"Không {entry.paragraph.text}"):
-        wish = operations.LineEdit(entry.paragraph.key, Paragraph(words), entry.seen)
+        wish = operations.ParagraphEdit(entry.paragraph.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
             operations.save_edits(tx, now, [wish], "r")
 
 
 def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):
-    first = operations.LineEdit("hand:1", Paragraph("Một"), after="opening")
-    second = operations.LineEdit("hand:2", Paragraph("Hai"), after="hand:1")
+    first = operations.ParagraphEdit("hand:1", Paragraph("Một"), after="opening")
+    second = operations.ParagraphEdit("hand:2", Paragraph("Hai"), after="hand:1")
     with change(office_db, THE_HUB, 1) as tx:
         operations.save_edits(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
         now = minutes_of(tx.connection, account, "vi")

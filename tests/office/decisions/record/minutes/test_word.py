@@ -17,8 +17,8 @@ from office.decisions.record.minutes import paper, secrecy, word
 from office.decisions.record.minutes.handouts import record_export
 from office.decisions.record.minutes.rules import (
     fingerprint_paragraph,
-    lines_of,
     normalize_paragraph,
+    paragraphs_of,
 )
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
@@ -93,7 +93,7 @@ def test_what_was_added_goes_out_again_and_comes_back_the_same(office_db, accoun
         *map(normalize_paragraph, word.paragraphs_in(back.blocks))
     ]
     assert (again.lost, taken_back(office_db, account, again)) == ([], 0)
-    lines = lines_of(minutes(office_db, account).entries)
+    lines = paragraphs_of(minutes(office_db, account).entries)
     line, table, picture, _ = (one for one in lines if one.key.startswith("hand:"))
     assert line.runs[:2] == (("Ghi chú: ghi ", ""), ("ghi", "i"))
     assert ("thêm ba ý", "u") in normalize_paragraph(

@@ -9,7 +9,7 @@ from office.decisions.record.resolutions.checks import date_checks, numbering_ch
 from office.decisions.record.resolutions.text.details import Details, details_in
 from office.decisions.record.resolutions.text.enacting_clause import add_enacting_text
 from office.decisions.record.resolutions.text.extraction import annexes_in, extract_draft
-from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks
+from office.decisions.record.resolutions.text.fragments import Fragment, parse_blocks
 from office.text.official.document import Annex, Official, Paragraph, Signer
 from office.text.official.files import official_docx, official_pdf, read_draft
 from tests.office.decisions.record.resolutions.council import SESSION
@@ -217,5 +217,5 @@ def test_no_second_day_of_effect_is_added():
 )
 def test_a_number_that_is_skipped_or_repeated_is_asked_about(marks, asked):
     blocks = parse_blocks("\n".join(f"{mark} Nội dung." for mark in marks.split("|")))
-    pieces = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
+    pieces = [Fragment(f"p{at}", block) for at, block in enumerate(blocks)]
     assert [point.matter.text for point in numbering_checks(pieces)] == asked

@@ -15,7 +15,7 @@ from office.decisions.record.resolutions.text.extraction import (
     read_pages,
 )
 from office.decisions.record.resolutions.text.final_text import Edit, Matter, revise_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 from office.text.official.document import Paragraph, Style, Table
 from tests.office.decisions.record.resolutions.council import DRAFT, SESSION
 from tests.office.decisions.record.resolutions.text_helpers import pieces_of

@@ -14,7 +14,7 @@ from office.decisions.record.resolutions.text.details import Details
 from office.decisions.record.resolutions.text.enacting_clause import add_enacting_text
 from office.decisions.record.resolutions.text.extraction import extract_draft
 from office.decisions.record.resolutions.text.final_text import Edit, net_changes, revise_draft
-from office.decisions.record.resolutions.text.pieces import Piece, parse_blocks
+from office.decisions.record.resolutions.text.fragments import Fragment, parse_blocks
 from office.decisions.record.resolutions.text.word_edits import edits_from, require_same_people
 from office.papers.exchange.operations import why_not_sendable
 from office.papers.outgoing import operations
@@ -41,7 +41,7 @@ TEXT = """Điều 1. Mức hỗ trợ
 | Núi | 12 |
 Điều 2. Ủy ban nhân dân chi trả trong 15 ngày."""
 SECOND = "2. Đối với cây cảnh bị gãy đổ: hỗ trợ 2.000.000 đồng/ha.\n"
-CLAUSE = Piece("enacted", Paragraph("Thông qua ngày 05 tháng 12./."))
+CLAUSE = Fragment("enacted", Paragraph("Thông qua ngày 05 tháng 12./."))
 _, DRAFT = extract_draft(parse_blocks(TEXT))
 
 
@@ -249,8 +249,8 @@ def test_the_letter_of_an_annulled_resolution_is_no_longer_sent(office, papers, 
 def test_a_day_that_printing_filled_in_is_nobodys_edit(day):
     closing = "Nghị quyết này đã được Hội đồng nhân dân tỉnh thông qua ngày {} tháng 7 năm 2025"
     draft = [
-        Piece("a", Paragraph("Điều 1. Giao UBND.")),
-        Piece("b", Paragraph(closing.format(day))),
+        Fragment("a", Paragraph("Điều 1. Giao UBND.")),
+        Fragment("b", Paragraph(closing.format(day))),
     ]
     session = SimpleNamespace(council="HĐND tỉnh A", term="XIX", name="Kỳ họp", number="3")
 

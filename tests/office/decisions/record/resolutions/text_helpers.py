@@ -1,7 +1,7 @@
 """What `test_text.py` shares with other tests."""
 
 from office.decisions.record.resolutions.text.extraction import extract_draft
-from office.decisions.record.resolutions.text.pieces import parse_blocks
+from office.decisions.record.resolutions.text.fragments import parse_blocks
 
 
 def pieces_of(text):

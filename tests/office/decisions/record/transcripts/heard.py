@@ -10,7 +10,7 @@ from hub.app.operations import SubmitCommand, create_session
 from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.media.clips import Made
 from hub.meeting.sitting.session import PlanSession
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from office.decisions.record.loader import account_in
 from office.decisions.record.recordings.storage import RecordingFolder
 from office.decisions.record.transcripts.jobs import WRITE_DOWN

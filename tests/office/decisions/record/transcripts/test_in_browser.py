@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from tests.media.clips.tones import Recording
 from tests.office.decisions.record.recordings.in_browser_helpers import kept_in, look_at, page_in
 from tests.office.decisions.record.recordings.recorded import held

@@ -19,7 +19,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from office.decisions.record.account import Part
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from office.decisions.record.loader import account_in
 from office.decisions.record.transcripts.jobs import untranscribed_clips
 from office.decisions.record.transcripts.model import RATE, missing_requirement

@@ -11,7 +11,7 @@ from db.engine import OFFICE_FILE, write
 from hub.clock import localtime
 from hub.meeting.base import Role
 from nghitruong.demo.office.transcripts import MAKE_UP
-from office.decisions.record.drafting.lines import SpeechText
+from office.decisions.record.drafting.wording import SpeechText
 from office.decisions.record.transcripts import storage
 from office.decisions.record.transcripts.erasure import OVERWRITE
 from office.decisions.record.transcripts.model import FILES

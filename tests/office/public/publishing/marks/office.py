@@ -21,7 +21,7 @@ from office.decisions.record.resolutions.resolution import find_voted_resolution
 from office.decisions.record.resolutions.store import find_resolution, store_text
 from office.decisions.record.resolutions.sync import follow
 from office.decisions.record.resolutions.text.final_text import Edit
-from office.decisions.record.resolutions.text.pieces import Piece
+from office.decisions.record.resolutions.text.fragments import Fragment
 from office.decisions.record.transcripts.tables import passages, transcripts
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
@@ -194,7 +194,9 @@ class Office(Script):
         """Give a resolution its text, and confirm that this holds the amendments."""
         with self.papers.change() as tx:
             id = find_resolution(tx.connection, self.number, item).id
-            store_text(tx.connection, id, draft=[Piece(str(n), it) for n, it in enumerate(blocks)])
+            store_text(
+                tx.connection, id, draft=[Fragment(str(n), it) for n, it in enumerate(blocks)]
+            )
             points = find_voted_resolution(tx.connection, account, item, self.clock.today).points
             made = {"reason": "Đã thể hiện", "by": CLERK, "at": tx.now}
             edits = [Edit(number=n, matter=it.matter.id, **made) for n, it in enumerate(points, 1)]

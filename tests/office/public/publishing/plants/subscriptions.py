@@ -3,9 +3,9 @@
 from db.engine import write
 from office.public.news.public import CATEGORIES
 from office.public.subscriptions import store
-from office.public.subscriptions.subjects import FollowedSubject, Kind
 from office.public.subscriptions.tables import State, digests, subscriptions
 from office.public.subscriptions.timeline import last_event, number_new_events
+from office.public.subscriptions.topics import Kind, Topic
 from tests.office.public.publishing.council import soon
 from tests.office.public.publishing.crawling import DELEGATES, SEARCHES
 
@@ -22,16 +22,16 @@ def plant(council):
     """One reader's own pages are crawled. They follow private things too, and have all events."""
     office, settings, now = council.papers.office, council.papers.settings, soon()
     followed = [
-        *(FollowedSubject(Kind.PETITION, f"KN-000{number}") for number in (1, 2)),
-        *(FollowedSubject(Kind.DRAFT, str(number)) for number in (1, 2, 3)),
-        *(FollowedSubject(Kind.DELEGATE, key) for key in DELEGATES),
-        *(FollowedSubject(Kind.CATEGORY, name) for name in CATEGORIES),
-        *(FollowedSubject(Kind.WORDS, words) for words in SEARCHES),
-        FollowedSubject(Kind.COMMUNE, "1"),
+        *(Topic(Kind.PETITION, f"KN-000{number}") for number in (1, 2)),
+        *(Topic(Kind.DRAFT, str(number)) for number in (1, 2, 3)),
+        *(Topic(Kind.DELEGATE, key) for key in DELEGATES),
+        *(Topic(Kind.CATEGORY, name) for name in CATEGORIES),
+        *(Topic(Kind.WORDS, words) for words in SEARCHES),
+        Topic(Kind.COMMUNE, "1"),
     ]
     readers = {
         "zznguoidoc@example.test": followed,
-        "zzkhac@example.test": [FollowedSubject(Kind.WORDS, "zztukhoa")],
+        "zzkhac@example.test": [Topic(Kind.WORDS, "zztukhoa")],
     }
     number_new_events(office, now)
     key = store.key_of(settings)

@@ -4,7 +4,7 @@ import pytest
 
 from office.home.item_briefs.changes import select_changes
 from office.home.item_briefs.paragraphs import read_paragraphs
-from office.sessions.documents.compare.summary import lines_of
+from office.sessions.documents.compare.summary import diffs_of
 from office.sessions.documents.compare.table import name_cells
 
 HEAD = "STT|Cấp học|Phường|Xã miền núi"
@@ -25,7 +25,7 @@ def page(*rows):
 
 
 def changes(old, new):
-    lines = lines_of(old, new)
+    lines = diffs_of(old, new)
     extract = select_changes(lines, read_paragraphs(old), read_paragraphs(new))
     assert extract.total == len(extract.quotations)
     names = [name for line in lines for name in name_cells("en", line)]
@@ -58,4 +58,4 @@ def test_a_letterhead_and_a_signature_are_no_table():
         [page("HĐND|CỘNG HÒA XÃ HỘI", f"Số: {n}|ngày {n}", "Xong.", f"Nơi nhận:|Ông {n}")]
         for n in (1, 2)
     )
-    assert not any(line.cells for line in lines_of(old, new))
+    assert not any(line.cells for line in diffs_of(old, new))

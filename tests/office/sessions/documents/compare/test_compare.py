@@ -16,7 +16,7 @@ from office.sessions.documents.compare.summary import (
     COUNT_CHANGES,
     Source,
     changes_between,
-    lines_of,
+    diffs_of,
 )
 from office.sessions.documents.compare.table import describe_fate, label
 from office.sessions.documents.compare.tables import responses, version_changes
@@ -63,7 +63,7 @@ Nơi nhận:
 
 
 def told(old: list[str], new: list[str]) -> list[tuple[str, str]]:
-    lines = [line for line in lines_of(old, new) if line.fate != "same"]
+    lines = [line for line in diffs_of(old, new) if line.fate != "same"]
     said = ((label("vi", line.new or line.old), describe_fate("vi", line)) for line in lines)
     return [tuple(" ".join(one.split()) for one in both) for both in said]
 
@@ -77,7 +77,7 @@ def test_an_insertion_and_the_renumbering_after_it_are_told_apart() -> None:
         ("Điểm b khoản 2 Điều 3", "Đổi số; trước là Điểm c khoản 2 Điều 2"),
         ("Điều 4", "Đổi số; trước là Điều 3"),
     ]
-    lines = lines_of(FIRST, SECOND)
+    lines = diffs_of(FIRST, SECOND)
     [changed] = [line for line in lines if line.fate == "changed"]
     assert [text for text, own in changed.before + changed.after if own] == [
         "10.000.000",
@@ -103,7 +103,7 @@ def test_a_clause_that_moves_is_one_line_and_a_report_is_compared_by_paragraphs(
 
 
 def changed(old: list[str], new: list[str]) -> list[tuple[str | None, str | None]]:
-    lines = [line for line in lines_of(old, new) if line.counts]
+    lines = [line for line in diffs_of(old, new) if line.counts]
     return [(line.old and line.old.text, line.new and line.new.text) for line in lines]
 
 
@@ -149,7 +149,7 @@ def test_whatever_is_edited_both_versions_can_be_read_whole_from_the_table() -> 
         old = [" ".join(chance.choices(words, k=12)) for _ in range(size)]
         new = [f"{text} mới" if chance.random() < 0.9 else text for text in old]
         new.insert(chance.randrange(size), "Hiệu lực thi hành")
-        lines = lines_of(draft(old), draft(new))
+        lines = diffs_of(draft(old), draft(new))
         assert ["".join(text for text, _ in one.before) for one in lines if one.old] == old
         assert ["".join(text for text, _ in one.after) for one in lines if one.new] == new
         assert [one.new.text for one in lines if one.fate == "added"] == ["Hiệu lực thi hành"]

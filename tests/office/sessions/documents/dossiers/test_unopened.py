@@ -13,7 +13,7 @@ from hub.meeting.votes.vote_start import PrepareVote
 from office.kit.notices.mail import MAIL
 from office.kit.notices.tables import mailbox
 from office.sessions.documents.dossiers.audience import before_votes
-from office.sessions.documents.dossiers.folders import Folder, papers_where
+from office.sessions.documents.dossiers.folders import Folder, documents_where
 from office.sessions.documents.dossiers.timeline import timeline_of
 from office.sessions.documents.rules import Kind
 from office.sessions.documents.tables import documents, openings
@@ -75,7 +75,7 @@ def test_those_who_have_not_opened_the_draft_are_named_and_reminded_once(
 def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers: Papers) -> None:
     papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION)
     with papers.office.connect() as connection:
-        filed = papers_where(connection, documents.c.item == "3")
+        filed = documents_where(connection, documents.c.item == "3")
     hall = Voting().here(PRESENT_80)
     item = hall.meeting.items["3"]
     folder = Folder(id="3", item=item, number=3, documents=filed, withheld="", missing=None)
@@ -95,7 +95,7 @@ def test_a_decided_draft_is_called_sent_to_the_delegates_only_if_it_is_for_all(
 ) -> None:
     papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION, to=to)
     with papers.office.connect() as connection:
-        filed = papers_where(connection, documents.c.item == "3")
+        filed = documents_where(connection, documents.c.item == "3")
     hall = Voting().here(PRESENT_80)
     hall.opened(item="3").pressed(PRESENT_80).closed().declared()
     item = hall.meeting.items["3"]
@@ -111,7 +111,7 @@ def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) 
     hall.ask(CLERK, PlanElection(title=item.title, posts=(CHIEF,), item="3"))
     papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION)
     with papers.office.connect() as connection:
-        filed = papers_where(connection, documents.c.item == "3")
+        filed = documents_where(connection, documents.c.item == "3")
     folder = Folder(id="3", item=item, number=3, documents=filed, withheld="", missing=None)
 
     hall.named("ct", "An").listed()

@@ -7,7 +7,7 @@ from db.engine import write
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.office.documents import MAKE, add_demo_documents
 from office.kit.jobs.tables import jobs
-from office.sessions.documents.intake.tables import arrivals
+from office.sessions.documents.intake.tables import intake_files
 from office.sessions.documents.tables import openings, renditions, versions
 from tests.office.sessions.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.sessions.documents.intake.files import until
@@ -35,7 +35,9 @@ def test_the_worker_makes_each_once_and_issues_most(intake: Intake, first: int) 
         run_from(intake, first)
     made = samples()[first:]
     assert intake.rows(renditions, "name", "state") == [(one.name, "ready") for one in made]
-    assert intake.rows(arrivals, "stage") == [("review" if one.waits else "filed",) for one in made]
+    assert intake.rows(intake_files, "stage") == [
+        ("review" if one.waits else "filed",) for one in made
+    ]
     states = [("issued" if one.issued else "draft",) for one in made if not one.waits]
     assert intake.rows(versions, "state") == states
     with intake.office.connect() as connection:

@@ -10,7 +10,7 @@ from unicodedata import normalize
 import pytest
 from playwright.sync_api import Browser, Page
 
-from office.sessions.documents.intake.tables import arrivals
+from office.sessions.documents.intake.tables import intake_files
 from office.sessions.documents.rules import Kind
 from office.sessions.documents.tables import documents, pages, renditions
 from tests.office.in_browser_helpers import look_at
@@ -103,7 +103,7 @@ def odd_files(folder: Path, port: int) -> None:
 
 def arrived(intake: Intake) -> int:
     intake.work()
-    return len(intake.rows(arrivals, "id"))
+    return len(intake.rows(intake_files, "id"))
 
 
 @pytest.mark.long
@@ -144,5 +144,5 @@ def test_more_than_a_hundred_files_of_one_folder_all_arrive(
     page.get_by_text("Đã gửi: 104.rar").wait_for(timeout=3 * PATIENCE_MS)
     intake.work()
     page.get_by_role("link", name="Không đọc được 105").wait_for()
-    assert intake.rows(arrivals, "name") == [(f"{number}.rar",) for number in range(105)]
+    assert intake.rows(intake_files, "name") == [(f"{number}.rar",) for number in range(105)]
     assert not faults(page)

@@ -25,7 +25,7 @@ ENACTED = re.compile(r"Nghị quyết này (?:đã )?được (?:Hội đồng n
 _CHAPTER = re.compile(r"Chương [IVXL\d]+\b|Mục \d+\.|Phụ lục\b")
 
 
-class Piece(Struct, frozen=True):
+class Fragment(Struct, frozen=True):
     """A paragraph, table or picture. Its key stays the same whatever becomes of its number."""
 
     key: str
@@ -40,7 +40,7 @@ class Piece(Struct, frozen=True):
             return "\n".join(f"| {' | '.join(row)} |" for row in rows if row)
         return self.block.description if isinstance(self.block, Picture) else self.block.text
 
-    def saying(self, text: str) -> Piece:
+    def saying(self, text: str) -> Fragment:
         """Return the fragment with another text, in the same style."""
         if isinstance(self.block, Paragraph):
             return replace(self, block=paragraph(text, self.block))
@@ -91,13 +91,14 @@ def _table(lines: Iterable[str]) -> Table:
     return Table(heads, tuple(others))
 
 
-def rewritten(fragment: Piece, text: str, stem: str) -> list[Piece]:
+def rewritten(fragment: Fragment, text: str, stem: str) -> list[Fragment]:
     """Return the fragments that replace a fragment which gets a new text.
 
     One keeps its key. The keys of further ones begin with `stem`.
     """
     fragments = [
-        Piece(f"{stem}-{at}", block, fragment.annex) for at, block in enumerate(parse_blocks(text))
+        Fragment(f"{stem}-{at}", block, fragment.annex)
+        for at, block in enumerate(parse_blocks(text))
     ]
     if not fragments:
         return []
@@ -117,7 +118,7 @@ def mark_in(text: str) -> tuple[int, re.Match[str] | None]:
     return next((both for both in result if both[1]), (0, None))
 
 
-def units_of(fragments: Sequence[Piece]) -> dict[str, Unit]:
+def units_of(fragments: Sequence[Fragment]) -> dict[str, Unit]:
     """Return where each fragment stands, by key. Text quoted from another act begins no unit."""
     result, place, heads = {}, Place(), ["", "", "", ""]
     quotations = quoted_positions([fragment.text for fragment in fragments])
@@ -140,13 +141,13 @@ def below(place: Place, level: int, number: str) -> Place:
     return Place(*[*place[: level - 1], number])
 
 
-def _is_outside(fragment: Piece) -> bool:
+def _is_outside(fragment: Fragment) -> bool:
     """Return whether a fragment belongs to no article: a heading, or the enacting clause."""
     centred = isinstance(fragment.block, Paragraph) and fragment.block.style is Style.CENTRED
     return centred or bool(_CHAPTER.match(fragment.text) or ENACTED.match(fragment.text))
 
 
-def renumber_fragments(before: Sequence[Piece], after: Sequence[Piece]) -> list[Piece]:
+def renumber_fragments(before: Sequence[Fragment], after: Sequence[Fragment]) -> list[Fragment]:
     """Renumber the units among which one was added or removed, if they were in order before."""
     was, now = _sibling_numbers(before), _sibling_numbers(after)
     numbers: dict[str, str] = {}
@@ -163,7 +164,7 @@ def renumber_fragments(before: Sequence[Piece], after: Sequence[Piece]) -> list[
     ]
 
 
-def misnumbered(fragments: Sequence[Piece]) -> Iterator[tuple[str, str]]:
+def misnumbered(fragments: Sequence[Fragment]) -> Iterator[tuple[str, str]]:
     """Yield the key and the name, such as "khoản 3", of each unit whose number is out of order.
 
     Clauses and points may begin again after a paragraph without a number, which may be a heading.
@@ -202,7 +203,7 @@ def _is_next(before: str, number: str) -> bool:
     return before + number in LETTERS or before + number in ascii_lowercase
 
 
-def _sibling_numbers(fragments: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
+def _sibling_numbers(fragments: Sequence[Fragment]) -> dict[tuple[str, int], dict[str, str]]:
     rows: dict[tuple[str, int], dict[str, str]] = defaultdict(dict)
     for key, unit in units_of(fragments).items():
         if unit.level:
@@ -215,7 +216,7 @@ def _number_sequence(level: int, count: int) -> list[str]:
     return list(LETTERS[:count]) if level == len(MARKS) else [str(n + 1) for n in range(count)]
 
 
-def _numbered(fragment: Piece, number: str) -> Piece:
+def _numbered(fragment: Fragment, number: str) -> Fragment:
     """Return a fragment with another number at its start."""
     _, mark = mark_in(fragment.text)
     if mark is None or mark[1] == number:
@@ -223,7 +224,7 @@ def _numbered(fragment: Piece, number: str) -> Piece:
     return fragment.saying(fragment.text[: mark.start(1)] + number + fragment.text[mark.end(1) :])
 
 
-def citing(before: Sequence[Piece], after: Sequence[Piece]) -> Iterator[Piece]:
+def citing(before: Sequence[Fragment], after: Sequence[Fragment]) -> Iterator[Fragment]:
     """Yield the fragments of `after` that may cite a unit which is gone or has another number."""
     was, now = units_of(before), units_of(after)
     moved = {

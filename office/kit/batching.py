@@ -14,7 +14,7 @@ MAX_ITEMS = 100
 MAX_SECONDS = 0.25  # leaves most of a second for the last item, the hooks and the commit
 
 
-def pieces[T](items: Iterable[T]) -> Iterator[Iterator[T]]:
+def in_batches[T](items: Iterable[T]) -> Iterator[Iterator[T]]:
     """Yield the items in batches. Each ends after `MAX_ITEMS`, or when its time is used up.
 
     A batch's time starts with its first item, so waiting for the lock does not count.

@@ -36,7 +36,7 @@ ERASING_SENDER: Hook[Callable[[Change, Settings, str, int], Sequence[str]]] = Ho
 REPORTER_ERASED: Hook[Callable[[Change, Settings, int], Sequence[str]]] = Hook(Reach.SECRECY)
 
 
-class RequestSubject(Struct, frozen=True):
+class RequestTarget(Struct, frozen=True):
     """The submission or the reporter that a request concerns.
 
     It holds nothing that a citizen typed, since that may be a denunciation.
@@ -62,7 +62,7 @@ def name_of(kind: str, id: int) -> str:
     return f"{kind}:{id}"
 
 
-def load(connection: Connection, name: str) -> RequestSubject | None:
+def load(connection: Connection, name: str) -> RequestTarget | None:
     """Return the target with this name, or None if it no longer exists.
 
     That happens when a report's import was undone, or a track's slice was withdrawn.
@@ -70,7 +70,7 @@ def load(connection: Connection, name: str) -> RequestSubject | None:
     return load_all(connection, [name]).get(name)
 
 
-def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestSubject]:
+def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestTarget]:
     """Return by name the targets that still exist."""
     ids = defaultdict(list)
     for parsed in map(ParsedSubject.parse, names):
@@ -90,7 +90,7 @@ def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestS
 
 def find(
     connection: Connection, settings: Settings, typed: str, *, in_person: bool
-) -> RequestSubject:
+) -> RequestTarget:
     """Return what a receipt's code or a report's link opens.
 
     A report's code is public, so it is enough only if a clerk has checked who asks.
@@ -112,7 +112,7 @@ def find(
     return _of_reporter(reporter, case.state)
 
 
-def erase(tx: Change, settings: Settings, target: RequestSubject) -> list[str]:
+def erase(tx: Change, settings: Settings, target: RequestTarget) -> list[str]:
     """Erase a target, and return the catalogue keys that say what was erased and what stays."""
     hooks = implementations_of(ERASING_SENDER)
     mentions = [key for masking in hooks for key in masking(tx, settings, target.kind, target.id)]
@@ -128,9 +128,9 @@ def erase(tx: Change, settings: Settings, target: RequestSubject) -> list[str]:
     return list(dict.fromkeys([*outcome, *mentions, "submissions.kept_dates"]))
 
 
-def _of_submission(submission: Submission) -> RequestSubject:
+def _of_submission(submission: Submission) -> RequestTarget:
     title = f"{tracks()[submission.track].words}_title"
-    return RequestSubject(
+    return RequestTarget(
         SUBMISSION,
         submission.id,
         title,
@@ -139,6 +139,6 @@ def _of_submission(submission: Submission) -> RequestSubject:
     )
 
 
-def _of_reporter(reporter: Reporter, state: str) -> RequestSubject:
+def _of_reporter(reporter: Reporter, state: str) -> RequestTarget:
     sent_on = localtime(reporter.at).date()
-    return RequestSubject(REPORTER, reporter.id, "submissions.report_title", sent_on, state in OPEN)
+    return RequestTarget(REPORTER, reporter.id, "submissions.report_title", sent_on, state in OPEN)

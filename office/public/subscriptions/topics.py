@@ -35,7 +35,7 @@ class Kind(StrEnum):
     WORDS = auto()
 
 
-class FollowedSubject(NamedTuple):
+class Topic(NamedTuple):
     kind: str
     key: str
 
@@ -45,7 +45,7 @@ class Directory:
         self._connection, self._now, self._language = connection, now, language
         self._today = localtime(now).date()
 
-    def find(self, kind: str, key: str) -> FollowedSubject:
+    def find(self, kind: str, key: str) -> Topic:
         """Return the topic that a link or a form names, or raise `UserError`."""
         key = " ".join(within(clean_input(key), 500).split())
         if kind == THEME:
@@ -57,16 +57,16 @@ class Directory:
             key = str(commune.id)
         if kind in (Kind.COMMUNE, Kind.DRAFT):
             key = str(parse_id(key))
-        if not self.name(FollowedSubject(kind, key)):
+        if not self.name(Topic(kind, key)):
             raise UserError("subscriptions.no_subject")
-        return FollowedSubject(kind, key)
+        return Topic(kind, key)
 
-    def title(self, topic: FollowedSubject) -> str:
+    def title(self, topic: Topic) -> str:
         """Return the kind and the name, as in `Delegate: Lê Văn An`."""
         kind = text(self._language, f"subscriptions.kind_{topic.kind}")
         return f"{kind}: {self.name(topic) or text(self._language, 'subscriptions.not_public')}"
 
-    def name(self, topic: FollowedSubject) -> str:
+    def name(self, topic: Topic) -> str:
         key = topic.key
         match topic.kind:
             case Kind.PETITION:
@@ -91,7 +91,7 @@ class Directory:
 
     @cached_property
     def fields(self) -> list[str]:
-        return [field.name for field in usual_fields.subjects(self._connection)]
+        return [field.name for field in usual_fields.list_fields(self._connection)]
 
     @cached_property
     def communes(self) -> dict[int, str]:
