@@ -217,7 +217,7 @@ MODULES = {
     "office.oversight.centre.sharing": ("exchange",),
 }
 
-# These slices serve the National Assembly delegation too; see `office/administration/delegation/routing.py`.
+# These slices serve the National Assembly delegation too; see `delegation/routing.py`.
 SHARED_SLICES = (
     "office.papers.paperwork",
     "office.casework.petitions",

@@ -1,6 +1,6 @@
 """Link accounts to identities at an OpenID Connect provider, and sign in with them.
 
-An identity replaces an existing account's password and nothing else. `office/council/sso/` verifies it.
+An identity replaces an existing account's password and nothing else. The office verifies it.
 """
 
 from msgspec import Struct

@@ -1,4 +1,4 @@
-"""Python runs this at its start, because `tests/support/failures.py` puts this folder on `PYTHONPATH`."""
+"""Python runs this first, since `tests/support/failures.py` puts this folder on `PYTHONPATH`."""
 
 import error_log
 

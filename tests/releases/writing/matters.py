@@ -63,7 +63,7 @@ def prepare(office):
 
 
 def submit_worded(office, path):
-    """Submit a paper of `office.papers.paperwork` to its first proposed signer, or to a typed one."""
+    """Submit a paper of `paperwork` to its first proposed signer, or to a typed one."""
     keep_words(office.clerk, path)
     typed = {} if '<select id="signer"' in office.clerk.page else {"signer": "Hồ Văn Ký"}
     office.send(path, f"{path}/submit", **typed)

@@ -9,7 +9,9 @@ NO_TWINS = {
     "office/casework/petitions/meetings: drop": "a script discards a line that is not saved yet",
     "office/casework/petitions/meetings: restore": "a script types a removed line again",
     "office/public/voter_questions: close": "stops taking new questions, and keeps those that came",
-    "office/public/citizen_inbox: lift": "ends a protection, which shows more and takes nothing back",
+    "office/public/citizen_inbox: lift": (
+        "ends a protection, which shows more and takes nothing back"
+    ),
     "portal/receipts: erase": "the name of a right in a list",
 }
 PETITIONS, UNDO = "/office/petitions", "Hoàn tác"

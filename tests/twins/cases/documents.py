@@ -17,10 +17,12 @@ NO_TWINS = {
             "office/kit/jobs: erase",
             "office/decisions/library/act_import: erase",
         ),
-        "a held file was never shown anywhere: tests/office/sessions/documents/pipeline/test_holding.py",
+        "a held file was never shown anywhere: "
+        "tests/office/sessions/documents/pipeline/test_holding.py",
     ),
     "office/papers/exchange: withdraw": (
-        "another body must recall its paper in the exchange: tests/office/papers/exchange/test_updates.py"
+        "another body must recall its paper in the exchange: "
+        "tests/office/papers/exchange/test_updates.py"
     ),
 }
 INTAKE = f"{DOCUMENTS}/intake"

@@ -10,7 +10,9 @@ from tests.twins.chores import sample_file
 
 NO_TWINS = {
     "portal/following: reopen": "the name of a template; ReopenedByReporter sends its form",
-    "office/casework/feedback/screening: remove": "a choice for a map point in a form that is not sent yet",
+    "office/casework/feedback/screening: remove": (
+        "a choice for a map point in a form that is not sent yet"
+    ),
 }
 FEEDBACK, UNDO = "/office/feedback", "Hoàn tác"
 NEWS, HISTORY = "/office/notices|mail:", "the public history keeps each step"

@@ -18,12 +18,16 @@ NO_TWINS = {
     "office/administration/admin/backups: close": (
         "follows a restore: tests/office/administration/admin/backups/test_restored_accounts.py"
     ),
-    "/sign-in/reset": "needs the recovery code: tests/office/administration/admin/backups/test_reset.py",
+    "/sign-in/reset": (
+        "needs the recovery code: tests/office/administration/admin/backups/test_reset.py"
+    ),
     "/office/admin/connections/zalo/disconnect": "needs Zalo: tests/office/kit/zalo/test_zalo.py",
     "/office/admin/models/{purpose}/remove": (
         "needs a model: tests/office/administration/admin/models/test_models.py"
     ),
-    "office/administration/admin: remove": "needs a server with TLS: tests/office/administration/admin/test_certificates.py",
+    "office/administration/admin: remove": (
+        "needs a server with TLS: tests/office/administration/admin/test_certificates.py"
+    ),
     "office/papers/signing: remove": (
         "needs a signing device: tests/office/papers/signing/test_recorded.py and"
         " tests/office/papers/signing/test_views.py"
@@ -35,9 +39,13 @@ NO_TWINS = {
     "office/oversight/centre/sharing: withdraw": (
         "needs a second council: tests/office/oversight/centre/sharing/test_sharing.py"
     ),
-    "office/oversight/centre/wall: withdraw": "needs a display: tests/office/oversight/centre/wall/test_wall.py",
+    "office/oversight/centre/wall: withdraw": (
+        "needs a display: tests/office/oversight/centre/wall/test_wall.py"
+    ),
     "/office/rehearsal/stop": "stops another process: tests/office/test_rehearsing.py",
-    "office/council/roster: reinstate": "the name of the form that ends a suspension, which has a case",
+    "office/council/roster: reinstate": (
+        "the name of the form that ends a suspension, which has a case"
+    ),
     "/office/setup/end": "the guide's last step, which takes nothing back",
     "office/sessions/session/membership: close": (
         "closes the accounts of an import's leavers, as the case of /office/roster/{id}/leave does"

@@ -13,7 +13,9 @@ from tests.twins.chores import sample_file
 
 NO_TWINS = {
     "StopPresenting": "the next step of a sitting, which takes nothing back",
-    "office/decisions/library: close": "a field of a search result, which says that it is a close match",
+    "office/decisions/library: close": (
+        "a field of a search result, which says that it is a close match"
+    ),
     "office/decisions/record/recordings: delete": "a column, which holds the day of deletion",
     "office/decisions/library/act_import: cancel": (
         "it stops a running job, and here each has ended: "

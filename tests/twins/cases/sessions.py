@@ -26,7 +26,8 @@ NO_TWINS = {
     ),
     "office/sessions/session/settings: undo": "the name of a setting",
     "/office/sessions/{session}/personnel/restore": (
-        "only notes that the clerk has corrected the roster: tests/office/decisions/personnel/test_pages.py"
+        "only notes that the clerk has corrected the roster: "
+        "tests/office/decisions/personnel/test_pages.py"
     ),
 }
 NEXT = 8  # the session that both councils prepare

@@ -10,11 +10,18 @@ NO_TWINS = {
             "office/oversight/supervision/visits: remove",
             "office/oversight/supervision/visits: drop",
         ),
-        "a script changes a phone's notes: tests/office/oversight/supervision/visits/test_in_browser.py",
+        "a script changes a phone's notes: "
+        "tests/office/oversight/supervision/visits/test_in_browser.py",
     ),
-    "office/oversight/supervision/visits: restore": "only a label. `RestoredVisit` presses its button",
-    "office/oversight/supervision/visits: reopen": "only a label. `ReopenedRecordOfVisit` presses its button",
-    "office/oversight/supervision/visits: unsign": "only a label. `UnsignedRecordOfVisit` presses its button",
+    "office/oversight/supervision/visits: restore": (
+        "only a label. `RestoredVisit` presses its button"
+    ),
+    "office/oversight/supervision/visits: reopen": (
+        "only a label. `ReopenedRecordOfVisit` presses its button"
+    ),
+    "office/oversight/supervision/visits: unsign": (
+        "only a label. `UnsignedRecordOfVisit` presses its button"
+    ),
 }
 TASKS, VISITS, UNDO = "/office/tasks", "/office/supervision/visits", "Hoàn tác"
 ABSENCES, HEARINGS = f"{TASKS}/absences", "/office/kpi/hearings"
