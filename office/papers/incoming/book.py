@@ -185,8 +185,8 @@ def assign(
     passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
     _retire_notices(tx, paper)
     if assignee and assignee != tx.by.actor:
-        facts = {"link": f"{IN}/{paper.id}", "due": due, "serial": paper.serial}
-        notify(tx.connection, assignee, "incoming.given", tx.now, **facts)
+        link, key = f"{IN}/{paper.id}", "incoming.given"
+        notify(tx.connection, assignee, key, tx.now, link=link, due=due, serial=paper.serial)
     order: dict[str, object] = {"assignee": assignee, "handler": handler, "due": due}
     if instruction is not None:
         order["instruction"] = instruction

@@ -7,7 +7,7 @@ columns are the task's marks.
 
 from collections.abc import Container
 from datetime import date
-from typing import Any, TypedDict
+from typing import Any
 
 from sqlalchemy import ColumnElement, Connection
 
@@ -51,14 +51,7 @@ def outdated(
     return updates
 
 
-class Citation(TypedDict):
-    """The columns with which a task cites its source."""
-
-    source_title: str
-    source_path: str
-
-
-def citation_of(passage: Passage) -> Citation:
+def citation_of(passage: Passage) -> TaskColumns:
     return {"source_title": passage.origin.source_title, "source_path": passage.origin.source_path}
 
 
