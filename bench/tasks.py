@@ -72,5 +72,9 @@ def _add(tx: Change, chance: random.Random, bodies: list[Body], day: date, today
         return
     task = operations.give(tx, origin, new)
     if chance.random() < 1 / 3:
-        said = {"claim": Status.PARTLY_DONE, "text": "Đang thực hiện."}
-        reports.send(tx, reports.draft(tx, task, bodies[0], on_paper=True, **said))
+        reports.send(
+            tx,
+            reports.draft(
+                tx, task, bodies[0], on_paper=True, claim=Status.PARTLY_DONE, text="Đang thực hiện."
+            ),
+        )
