@@ -1,7 +1,6 @@
 """The types with which a slice declares itself, as `SLICE` in its `slice.py`.
 
-A slice is a feature package of the office. Its `templates/`, `words/` and `migrations/` are found
-in its folder.
+Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence

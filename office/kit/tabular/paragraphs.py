@@ -1,8 +1,8 @@
 """Makes a table of a report whose records are numbered paragraphs under headings.
 
-A record is one item to import, such as a petition, which may have a reply below it. A marker is a
-paragraph's number or bullet, and its style is the kind of marker. A lead-in is a line whose words
-begin each record listed below it. The open record is the one being read.
+A record may have a reply below it. A marker is a paragraph's number or bullet, and its style is the
+kind of marker. A lead-in is a line whose words begin each record listed below it. The open record
+is the one being read.
 """
 
 import re

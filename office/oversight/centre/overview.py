@@ -1,9 +1,4 @@
-"""Counts what is overdue now, who owes it, and how much came in and was finished each month.
-
-A case is one item of any kind of work, such as a petition, a letter or a task. A debt is the
-overdue cases of one body or commune. A body is the authority responsible for a case, and "owes" it
-while it is overdue.
-"""
+"""Counts what is overdue now, who owes it, and how much came in and was finished each month."""
 
 from collections import Counter
 from itertools import dropwhile

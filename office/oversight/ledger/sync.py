@@ -177,7 +177,8 @@ def propose(office: Engine) -> None:
                 connection.execute(insert)
 
 
-def _save_progress(connection: Connection, session: int, **values: object) -> None:
+def _save_progress(connection: Connection, session: int, *, number: int, secrets: str) -> None:
+    values = {"number": number, "secrets": secrets}
     if not connection.execute(watched.update().filter_by(id=session).values(values)).rowcount:
         connection.execute(watched.insert().values(id=session, proposed="", **values))
 

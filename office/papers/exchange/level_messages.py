@@ -131,7 +131,7 @@ def queue_data(tx: Change, document: Document, data: LevelMessage, lines: Iterab
         Attachment(DATA_FILE, msgspec.json.encode(data)),
     )
     whole = msgspec.structs.replace(document, attachments=files)
-    return queue(tx, whole, code=document.code, topic=data.__struct_config__.tag)
+    return queue(tx, whole, code=document.code, topic=str(data.__struct_config__.tag))
 
 
 def read_data(message: Message) -> LevelMessage | None:

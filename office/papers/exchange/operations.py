@@ -180,10 +180,7 @@ def send(
     if document.revoked and to:
         document = _revoke(tx, paper.id, document)
     package = _queue_paper(tx, paper, document, chosen)
-    fresh = dict.fromkeys(("status", "reason", "updated", "update_reason"), "")
-    _record_copies(
-        tx, paper.id, plan, package=package, document=document.id, hindrance=None, **fresh
-    )
+    _record_copies(tx, paper.id, plan, package, document.id)
     older = copies.c.document.in_([entry.id for entry in document.business.replaces])
     tx.connection.execute(copies.update().where(older).values(replaced_by=paper.id))
 
@@ -249,12 +246,13 @@ def _queue_paper(
     return queue(tx, posted, code=paper.notation, paper=paper.id, files=files)
 
 
-def _record_copies(tx: Change, paper: int, plan: Plan, **fresh: object) -> None:
+def _record_copies(tx: Change, paper: int, plan: Plan, package: int, document: str) -> None:
     """Create or reset the paper's copy for each body in the plan, and update the register.
 
-    `fresh` are the columns that each gets. A failed copy is deleted if its lines now mean other
-    bodies.
+    A failed copy is deleted if its lines now mean other bodies.
     """
+    blank = dict.fromkeys(("status", "reason", "updated", "update_reason"), "")
+    fresh = {"package": package, "document": document, "hindrance": None, **blank}
     lines = {line for some in plan.lines.values() for line in some}
     for old in copies_of(tx.connection, paper):
         if has_failed(old) and old.organ not in plan.to and lines >= {*old.lines}:

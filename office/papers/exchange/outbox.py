@@ -1,5 +1,6 @@
 """Puts messages into the outbox, in the same transaction as the action that they report."""
 
+from collections.abc import Sequence
 from typing import TypedDict, Unpack
 
 from msgspec.structs import replace
@@ -24,7 +25,16 @@ DELAYED = QUEUED & outbox.c.last_failure.is_not(None)
 UNCONFIRMED = DELAYED & outbox.c.unconfirmed  # one that is being posted has no failure
 
 
-def queue(tx: Change, message: Message, **columns: object) -> int:
+def queue(
+    tx: Change,
+    message: Message,
+    *,
+    code: str,
+    paper: int | None = None,
+    files: Sequence[Sequence[str]] = (),
+    topic: str = "",
+    about: int | None = None,
+) -> int:
     """Add a message to the outbox, and return the package's id.
 
     Raise BadPackage if the standard does not allow the message.
@@ -32,7 +42,17 @@ def queue(tx: Change, message: Message, **columns: object) -> int:
     from office.papers.exchange.edxml.writer import serialize_message
 
     wake(tx.connection)
-    return _add(tx, envelope=serialize_message(message).decode(), **columns)
+    new = outbox.insert().values(
+        owner=tx.by.actor,
+        queued_at=tx.now,
+        envelope=serialize_message(message).decode(),
+        code=code,
+        paper=paper,
+        files=list(files),
+        topic=topic,
+        about=about,
+    )
+    return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())
 
 
 def staff_of(tx: Change) -> Staff:
@@ -52,18 +72,19 @@ def for_each_recipient(recall: Status) -> list[Status]:
     ]
 
 
-def queue_status(tx: Change, status: Status, **columns: object) -> None:
+def queue_status(tx: Change, status: Status, *, code: str, about: int | None = None) -> None:
     """Queue a status, with a neutral description if its own looks like a mark of secrecy.
 
     A reason such as "Văn bản mật" would be refused, but the status must still go out.
     """
     status = replace(status, staff=staff_of(tx))
     try:
-        queue(tx, status, **columns)
+        queue(tx, status, code=code, about=about)
     except BadPackage as bad:
         if bad.reason != SECRET:
             raise
-        queue(tx, replace(status, description=text("vi", "exchange.secret")), **columns)
+        neutral = replace(status, description=text("vi", "exchange.secret"))
+        queue(tx, neutral, code=code, about=about)
 
 
 def send_status(tx: Change, package: InboxMessage, code: StatusCode, reason: str = "") -> None:
@@ -79,7 +100,15 @@ def send_status(tx: Change, package: InboxMessage, code: StatusCode, reason: str
     try:
         queue_status(tx, status, code=package.code, about=package.id)
     except BadPackage as bad:
-        _add(tx, code=package.code, about=package.id, ended_at=tx.now, fault=fault_of(bad))
+        failed = outbox.insert().values(
+            owner=tx.by.actor,
+            queued_at=tx.now,
+            code=package.code,
+            about=package.id,
+            ended_at=tx.now,
+            fault=fault_of(bad),
+        )
+        tx.connection.execute(failed)
 
 
 def send_again(connection: Connection, package: int) -> None:
@@ -121,8 +150,3 @@ class LinkColumns(TypedDict, total=False):
 def note_link(connection: Connection, **values: Unpack[LinkColumns]) -> None:
     if not connection.execute(link.update().values(values)).rowcount:
         connection.execute(link.insert().values(id=1, **values))
-
-
-def _add(tx: Change, **columns: object) -> int:
-    new = outbox.insert().values(owner=tx.by.actor, queued_at=tx.now, **columns)
-    return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())

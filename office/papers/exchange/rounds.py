@@ -38,7 +38,7 @@ from office.papers.exchange.outbox import ROUND as ROUND_NAME
 from office.papers.exchange.packages import unpack_all
 from office.papers.exchange.scratch import sweep
 from office.papers.exchange.store import find_link
-from office.papers.exchange.tables import InboxMessage, State, inbox, link, outbox
+from office.papers.exchange.tables import Fault, InboxMessage, State, inbox, link, outbox
 from office.papers.registers.books import count_of
 from office.sessions.documents.pipeline.erasure import HUB, discard
 
@@ -213,10 +213,14 @@ def keep_raw(job: Job, raw: IO[bytes]) -> None:
         discard(job.office, job.settings, [digest])  # an erased secret has come again
 
 
-def _enter_package(job: Job, digest: str, **values: object) -> InboxMessage:
+def _enter_package(
+    job: Job, digest: str, state: State, *, raw: str | None = None, fault: Fault | None = None
+) -> InboxMessage:
     """Enter a package in the inbox, or count it once more if its digest is already there."""
     again = inbox.update().filter_by(digest=digest).values(times=inbox.c.times + 1)
-    new = inbox.insert().values(digest=digest, arrived_at=job.now, **values)
+    new = inbox.insert().values(
+        digest=digest, arrived_at=job.now, state=state, raw=raw, fault=fault
+    )
     with write(job.office) as connection:
         existing = fetch_first(connection, InboxMessage, again.returning(inbox))
         return existing or fetch_one(connection, InboxMessage, new.returning(inbox))

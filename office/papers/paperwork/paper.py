@@ -169,10 +169,10 @@ class AssembledPaper:
             record = [RecordBlock(block, Rule.TEXT) for block in self.tasks_from]
             return Comparison(record, self.body, tasks_stay=True)
         facts, text = self._words()
-        lines = self._record_lines(self.proposed, self._worded(facts, ""))
-        in_text = self._record_lines(blocks_of(self._proposed_text), ())
+        recorded = self._record_blocks(self.proposed, self._worded(facts, ""))
+        in_text = self._record_blocks(blocks_of(self._proposed_text), ())
         return Comparison(
-            record=lines if self.upload else in_text,
+            record=recorded if self.upload else in_text,
             body=self.body if self.upload else blocks_of(text),
             titles=(draft.title, self.title),
             recipients=(
@@ -184,10 +184,12 @@ class AssembledPaper:
             names_appointment=any(field.type in ("time", "place") for field in draft.fields),
             asks_about_work=not draft.text_gives_tasks,
             recommends=draft.type in ("report", "submission"),
-            unchanged=() if self.upload else [line for line in lines if line.rule is not Rule.TEXT],
+            unchanged=()
+            if self.upload
+            else [block for block in recorded if block.rule is not Rule.TEXT],
         )
 
-    def _record_lines(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordBlock]:
+    def _record_blocks(self, blocks: Sequence[Block], facts: Sequence[Block]) -> list[RecordBlock]:
         """Pair each block with the rule for how far it may be changed."""
         marked = {
             Rule.RECORD: facts,

@@ -86,8 +86,11 @@ def approve(
         edited = sent.split() != wording.text.split()
     else:
         edited = comment.edited or bool(comment.submission and comment.text != wording.text)
-    public = {"part": part, "text": wording.text, "author": wording.author, "edited": edited}
-    _decide(tx, comment, **public, **_moderated(tx, State.APPROVED), reason="")
+    row = comments.update().filter_by(id=comment.id)
+    tx.connection.execute(
+        row.values(part=part, text=wording.text, author=wording.author, edited=edited)
+    )
+    _decide(tx, comment, State.APPROVED)
 
 
 def reject(tx: Change, comment: StoredComment, reason: str) -> None:
@@ -95,9 +98,9 @@ def reject(tx: Change, comment: StoredComment, reason: str) -> None:
     if not reason:
         raise UserError("consultations.need_reason")
     unpublished = {"text": "", "author": ""} if comment.submission else {}
-    _decide(
-        tx, comment, **unpublished, **_moderated(tx, State.REJECTED), reason=reason, answer=None
-    )
+    row = comments.update().filter_by(id=comment.id)
+    tx.connection.execute(row.values(answer=None, **unpublished))
+    _decide(tx, comment, State.REJECTED, reason)
     drop_unused_answers(tx.connection, comment.consultation)
 
 
@@ -123,8 +126,9 @@ def _moderated(tx: Change, state: State) -> dict[str, object]:
     return {"state": state, "moderator": tx.by.actor, "moderated_at": tx.now}
 
 
-def _decide(tx: Change, comment: StoredComment, **values: object) -> None:
+def _decide(tx: Change, comment: StoredComment, state: State, reason: str = "") -> None:
     """Store a moderator's decision, and close the citizen's submission if there is one."""
+    values = _moderated(tx, state) | {"reason": reason}
     tx.connection.execute(comments.update().filter_by(id=comment.id).values(values))
     tx.touch(comments, comment.id)  # the portal follows
     if comment.submission:

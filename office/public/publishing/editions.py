@@ -1,10 +1,9 @@
 """The one store of what is public on the portal.
 
-An edition is one version of a public thing, which its kind and key identify. It never changes: a
-correction is a new version. Its head is its row without the content, and `shape` is the type into
-which the content is decoded. An edition "waits for its hour" if it is published but its `shows_at`
-is still ahead. `acts` logs who changed an edition's state. A rendition is an uploaded document as
-it was converted for reading.
+A kind and a key identify each public thing. An edition never changes: a correction is a new
+version. Its head is its row without the content, and `shape` is the type into which the content is
+decoded. An edition "waits for its hour" if it is published but its `shows_at` is still ahead.
+`acts` logs who changed an edition's state.
 
 publish(tx, "promises", "3-120", EditionDraft(title=title, day=day, content=promise))
 found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is a Promise
@@ -25,6 +24,7 @@ from sqlalchemy import (
     Connection,
     FromClause,
     Select,
+    Update,
     bindparam,
     exists,
     func,
@@ -315,7 +315,10 @@ def release(tx: Change, head: EditionHead, shows_at: int = 0) -> int:
     if last.state == State.PUBLISHED and last.digest == head.digest:
         remove(tx.connection, itself)
         return last.version
-    mark(tx, itself, State.PUBLISHED, version=last.version + 1, shows_at=max(shows_at, tx.now))
+    published = editions.update().values(
+        state=State.PUBLISHED, version=last.version + 1, shows_at=max(shows_at, tx.now)
+    )
+    _update_and_log(tx, published.where(itself))
     return last.version + 1
 
 
@@ -339,14 +342,19 @@ def withdraw(tx: Change, kind: str, key: str) -> None:
 def erase(tx: Change, which: ColumnElement[bool]) -> None:
     """Blank the content of some editions, and release their files."""
     remove(tx.connection, which & (editions.c.state == State.PREPARED))
-    blank: dict[str, object] = {"title": "", "content": "", "items": [], "renditions": []}
-    gone = mark(tx, which & (editions.c.state != State.ERASED), State.ERASED, **blank)
+    erased = editions.update().values(
+        state=State.ERASED, title="", content="", items=[], renditions=[]
+    )
+    gone = _update_and_log(tx, erased.where(which & (editions.c.state != State.ERASED)))
     tx.connection.execute(edition_files.delete().where(edition_files.c.edition.in_(gone)))
 
 
-def mark(tx: Change, which: ColumnElement[bool], state: State, **values: object) -> list[int]:
+def mark(tx: Change, which: ColumnElement[bool], state: State) -> list[int]:
     """Give editions a state, log who did, and return their ids."""
-    changed = editions.update().where(which).values(state=state, **values)
+    return _update_and_log(tx, editions.update().where(which).values(state=state))
+
+
+def _update_and_log(tx: Change, changed: Update) -> list[int]:
     heads = fetch_all(tx.connection, EditionHead, changed.returning(*HEADS.selected_columns))
     _log(tx, heads)
     return [head.id for head in heads]

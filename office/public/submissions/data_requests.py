@@ -163,7 +163,9 @@ def reply(tx: Change, settings: Settings, id: int) -> None:
     """Confirm to the citizen that the office has taken up their request."""
     data_request = get_waiting(tx.connection, id)
     if data_request.awaits_reply:
-        _update_and_notify(tx, settings, data_request)
+        replied_on = data_request.replied_on or localtime(tx.now).date()
+        tx.update(erasure_requests, data_request.id, replied_on=replied_on)
+        _notify_sender(tx, settings, data_request)
 
 
 def extended_due(connection: Connection, data_request: DataRequest) -> date:
@@ -181,9 +183,15 @@ def extend(tx: Change, settings: Settings, id: int, reason: str) -> None:
     if not data_request.can_extend(today):
         raise UserError("submissions.cannot_extend")
     due = extended_due(tx.connection, data_request)
-    _update_and_notify(
-        tx, settings, data_request, due=due, extended_on=today, extension_reason=reason
+    tx.update(
+        erasure_requests,
+        data_request.id,
+        replied_on=data_request.replied_on or today,
+        due=due,
+        extended_on=today,
+        extension_reason=reason,
     )
+    _notify_sender(tx, settings, data_request)
 
 
 def decide(
@@ -198,9 +206,16 @@ def decide(
     """End a waiting request with its `reason` or `kept`, and tell the citizen."""
     data_request, today = get_waiting(tx.connection, id), localtime(tx.now).date()
     tx.connection.execute(request_notes.delete().filter_by(id=id))
-    _update_and_notify(
-        tx, settings, data_request, state=state, decided_on=today, reason=reason, kept=list(kept)
+    tx.update(
+        erasure_requests,
+        data_request.id,
+        replied_on=data_request.replied_on or today,
+        state=state,
+        decided_on=today,
+        reason=reason,
+        kept=list(kept),
     )
+    _notify_sender(tx, settings, data_request)
 
 
 def withdraw(tx: Change, target: RequestTarget, kind: Kind) -> None:
@@ -212,12 +227,7 @@ def withdraw(tx: Change, target: RequestTarget, kind: Kind) -> None:
         tx.update(erasure_requests, data_request.id, state=State.WITHDRAWN, decided_on=today)
 
 
-def _update_and_notify(
-    tx: Change, settings: Settings, data_request: DataRequest, **values: object
-) -> None:
-    """Save a step of the office, which also counts as its reply, and announce it to the sender."""
-    replied_on = data_request.replied_on or localtime(tx.now).date()
-    tx.update(erasure_requests, data_request.id, replied_on=replied_on, **values)
+def _notify_sender(tx: Change, settings: Settings, data_request: DataRequest) -> None:
     target = targets.load(tx.connection, data_request.subject)
     if target and target.kind == targets.SUBMISSION:
         tell_sender(tx.connection, settings, target.id, tx.now)

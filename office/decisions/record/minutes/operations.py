@@ -57,7 +57,7 @@ def save_edits(tx: Change, minutes: Minutes, edits: Iterable[ParagraphEdit], rea
             raise UserError("minutes.colleague")
         if finding := check.refusal(entry, place, normalize_paragraph(edit.paragraph)):
             raise UserError(finding.key)
-        _store(tx, minutes, edit, entry, _position_columns(edit, entry, place) | {"reason": reason})
+        _store(tx, minutes, edit, entry, place, reason)
         places[edit.key] = place
 
 
@@ -75,7 +75,8 @@ def _store(
     minutes: Minutes,
     edit: ParagraphEdit,
     entry: Entry | None,
-    values: dict[str, object],
+    place: DraftParagraph,
+    reason: str,
 ) -> None:
     """Insert or update the row of one edit.
 
@@ -94,7 +95,9 @@ def _store(
         raise UserError("minutes.unchanged" if entry else "minutes.text_needed")
     words = {"text": _within(paragraph.text, LONGEST_PARAGRAPH), "bold": list(paragraph.bold)}
     words |= {"runs": to_builtins(paragraph.runs), "inset": to_builtins(paragraph.inset)}
+    values = _position_columns(edit, entry, place)
     values |= words | {
+        "reason": reason,
         "style": paragraph.style,
         "author": tx.by.actor,
         "at": tx.now,

@@ -1,7 +1,6 @@
 """Writes a body's monthly and yearly reports on its supervision work from the stored data.
 
-A return is the monthly report, and month 0 means the whole year. A paper's `key` is
-`<year>-<body>-<month>`.
+A paper's `key` is `<year>-<body>-<month>`, where month 0 means the whole year.
 """
 
 from collections import Counter, defaultdict
