@@ -1,8 +1,7 @@
 """Links on which a body without an account answers, and the log of their use.
 
-A link is a row that lets one body open one subject, such as a task, without signing in. The subject
-is given by its id. A key is the secret in the link's URL; a link may have several. A key
-lasts while the link's work is open, and at least `VALID_DAYS`.
+A key is the secret in the link's URL; a link may have several. A key lasts while the link's work is
+open, and at least `VALID_DAYS`.
 """
 
 from collections.abc import Callable, Iterable

@@ -144,12 +144,21 @@ def new_codes(connection: Connection, count: int, counters: Table | None = None)
     return list(free)
 
 
-def add_photos(tx: Change, case_id: int, digests: tuple[str, ...], **more: object) -> None:
-    """Attach stored files to a case as photos. `more` are further columns, such as `answer`."""
+def add_photos(
+    tx: Change,
+    case_id: int,
+    digests: tuple[str, ...],
+    *,
+    answer: int | None = None,
+    metres: int | None = None,
+    covered: str | None = None,
+) -> None:
+    """Attach stored files to a case as photos. Without an `answer`, they are a reporter's."""
+    insert = photos.insert().values(
+        feedback=case_id, at=tx.now, answer=answer, metres=metres, covered=covered
+    )
     for digest in digests:
-        tx.connection.execute(
-            photos.insert(), {"feedback": case_id, "at": tx.now, "file": digest} | more
-        )
+        tx.connection.execute(insert.values(file=digest))
 
 
 def clean_input(words: str) -> str:

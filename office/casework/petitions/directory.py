@@ -1,7 +1,6 @@
 """Turns the names of a place, a body and a field into a petition's columns.
 
-A unit is an entry in the office's list of organizations, and a key is a name normalized for
-comparison.
+A key is a name normalized for comparison.
 """
 
 import re

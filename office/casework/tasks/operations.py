@@ -60,20 +60,29 @@ def give(tx: Change, origin: Origin, new: NewTask) -> int:
     return task_id
 
 
-def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
-    """Store a task under the next number, and return its id. Nobody is notified.
-
-    `more` sets further columns.
-    """
+def enter(
+    tx: Change,
+    origin: Origin,
+    new: NewTask,
+    *,
+    status: str = Status.NOT_DONE,
+    remark: str = "",
+    first_due: date | None = None,
+    reported_on: date | None = None,
+    done_on: date | None = None,
+    imported_on: date | None = None,
+) -> int:
+    """Store a task under the next number, and return its id. Nobody is notified."""
     number = take_number(tx.connection, tasks.c.number)
     values = (
         empty_text_values(tasks) | structs.asdict(origin) | structs.asdict(new) | new.lead._asdict()
     )
     del values["lead"], values["helping"]
-    values |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
-    values.update(giver(tx, tx.by.actor), first_due=new.due)
+    values |= {"number": number, "code": code_of(number), "status": status, "remark": remark}
+    values.update(giver(tx, tx.by.actor), first_due=first_due or new.due)
+    values.update(reported_on=reported_on, done_on=done_on, imported_on=imported_on)
     values["given_on"] = new.given_on or localtime(tx.now).date()
-    return int(tx.insert(tasks, **values | more | derived_values(tasks, values)))
+    return int(tx.insert(tasks, **values | derived_values(tasks, values)))
 
 
 def set_helpers(tx: Change, task_id: int, bodies: Iterable[Body]) -> None:

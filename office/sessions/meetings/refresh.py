@@ -8,7 +8,6 @@ import logging
 from collections.abc import Callable
 from datetime import date
 from functools import cache, partial
-from typing import Any
 
 from msgspec.structs import asdict
 from sqlalchemy import Connection, func, select
@@ -108,17 +107,18 @@ class MemberRefresher:
 
     def _update(self, number: int, schedule: Schedule) -> None:
         if number in schedule.private:
-            _reload_members(self._site, number)
+            update_meeting(self._site, HUB_ACTOR, number)
+            _announce_members(self._site, number)
         else:
             follow_roster(self._site, number)
 
 
 def _replan(site: Site, number: int, rules: RuleSet) -> None:
-    _reload_members(site, number, settings=asdict(rules.settings))
+    update_meeting(site, HUB_ACTOR, number, settings=asdict(rules.settings))
+    _announce_members(site, number)
 
 
-def _reload_members(site: Site, number: int, **changes: Any) -> None:
-    update_meeting(site, HUB_ACTOR, number, **changes)
+def _announce_members(site: Site, number: int) -> None:
     for hook in implementations_of(MEMBERS_CHANGED):
         hook(site, number)
 

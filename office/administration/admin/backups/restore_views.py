@@ -1,7 +1,6 @@
 """The page on which the holder of the first set-up link, or an administrator, restores a backup.
 
-A preparation is the thread that verifies and unpacks the backup. Nothing is replaced until the user
-confirms it.
+Nothing is replaced until the user confirms it.
 """
 
 import os

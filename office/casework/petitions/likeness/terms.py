@@ -1,8 +1,7 @@
 """Extracts a petition's weighted terms, with or without diacritics and in any of their synonyms.
 
-A term is a word or phrase, weighted by how much it says about the matter. Synonyms share a key. A
-hamlet's key starts with "#", and a mention of a commune has one that starts with "@". Marks are
-diacritics, and a `bare` word has none.
+Synonyms share a key. A hamlet's key starts with "#", and a mention of a commune has one that starts
+with "@". Marks are diacritics, and a `bare` word has none.
 """
 
 import re

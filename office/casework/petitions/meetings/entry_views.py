@@ -1,7 +1,6 @@
 """The page on which a meeting is typed, and what its script asks. See static/typing.js.
 
-A guess is the agency (`body`) and policy area (`field`) suggested for it, and a twin is a petition
-that it likely duplicates.
+A twin is a petition that a typed one likely duplicates.
 """
 
 import re

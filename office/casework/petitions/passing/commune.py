@@ -109,7 +109,7 @@ def take_status(tx: Change, status: Status) -> bool:
         return False
     if not moves_forward(StatusCode(sent.status) if sent.status else None, status.code):
         return False
-    _update(tx, sent, status=status.code, heard_at=tx.now)
+    _note_status(tx, sent, status.code)
     if status.code is StatusCode.REFUSED and is_open(tx.connection, sent):
         _take_return(tx, sent, status.description or text("vi", "exchange.no_reason"))
     return True
@@ -127,9 +127,9 @@ def take_reply(tx: Change, document: Document, reply: Reply) -> PackageState | N
         return PackageState.IGNORED
     if not is_open(tx.connection, sent):
         return None
-    _update(tx, sent, revision=reply.revision)
+    tx.connection.execute(passes.update().filter_by(id=sent.id).values(revision=reply.revision))
     if sent.status < StatusCode.ACCEPTED:  # the reply has overtaken it
-        _update(tx, sent, status=StatusCode.ACCEPTED, heard_at=tx.now)
+        _note_status(tx, sent, StatusCode.ACCEPTED)
     if reply.returned:
         _take_return(tx, sent, reply.returned)
     elif reply.answer:
@@ -174,7 +174,8 @@ def _take_answer(tx: Change, sent: PetitionPass, answer: PassedAnswer) -> None:
         tx.update(answers, earlier.id, **values)
     else:
         new = {"petition": sent.petition, "owner": tx.by.actor, "state": "sent", "verdict": ""}
-        _update(tx, sent, answer=tx.insert(answers, **new, **values))
+        answer_id = tx.insert(answers, **new, **values)
+        tx.connection.execute(passes.update().filter_by(id=sent.id).values(answer=answer_id))
     petition = store.load_petition(tx.connection, sent.petition)
     if petition.state != State.ANSWERED:
         store.move(tx, sent.petition, State.ANSWERED, answered_on=petition.answered_on or today)
@@ -192,7 +193,7 @@ def _take_return(tx: Change, sent: PetitionPass, reason: str) -> None:
     reason = reason[:MAX_REASON_LENGTH]
     if store.load_petition(tx.connection, sent.petition).state in HAS_ANSWER:
         _withdraw_answer(tx, sent)
-    _update(tx, sent, returned=reason)
+    tx.connection.execute(passes.update().filter_by(id=sent.id).values(returned=reason))
     petition = store.load_petition(tx.connection, sent.petition)
     decline(tx, replace(petition, owner=sent.owner), reason)  # it tells whoever passed it up
 
@@ -205,5 +206,7 @@ def _notify(tx: Change, sent: PetitionPass, key: str) -> None:
         notify(tx.connection, person, key, tx.now, link=link, code=code, body=sent.body)
 
 
-def _update(tx: Change, sent: PetitionPass, **values: object) -> None:
-    tx.connection.execute(passes.update().filter_by(id=sent.id).values(values))
+def _note_status(tx: Change, sent: PetitionPass, status: StatusCode) -> None:
+    tx.connection.execute(
+        passes.update().filter_by(id=sent.id).values(status=status, heard_at=tx.now)
+    )

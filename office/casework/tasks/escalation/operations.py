@@ -5,7 +5,6 @@ elsewhere.
 """
 
 from datetime import date
-from typing import Any
 
 from sqlalchemy import select
 
@@ -42,7 +41,7 @@ def add_paper(shown: Escalation, rung: Rung, tx: Change, edition: int) -> None:
         raise UserError(escalation.obstacle)
     if escalation.task != shown.task:
         raise UserError("escalation.changed_meanwhile")
-    _add(tx, escalation, rung, paper=edition, notation="")
+    _add(tx, escalation, rung, paper=edition)
 
 
 def enter(tx: Change, escalation: Escalation, rung: Rung, day: date, notation: str) -> int:
@@ -55,18 +54,26 @@ def enter(tx: Change, escalation: Escalation, rung: Rung, day: date, notation: s
     alike = select(steps.c.notation).filter_by(rung=rung, day=day, paper=None)
     others = tx.connection.scalars(alike.where(steps.c.task != escalation.task.id)).all()
     check_typed_number(tx.connection, own_series(SERIES[rung]), notation, day, same_paper=others)
-    return _add(tx, escalation, rung, **_issued_columns(tx, rung, day, notation))
+    return _add(tx, escalation, rung, day=day, notation=notation)
 
 
-def _add(tx: Change, escalation: Escalation, rung: Rung, **values: object) -> int:
+def _add(
+    tx: Change,
+    escalation: Escalation,
+    rung: Rung,
+    *,
+    paper: int | None = None,
+    day: date | None = None,
+    notation: str = "",
+) -> int:
     whose = {"task": escalation.task.id, "body": escalation.task.body, "owner": tx.by.actor}
-    return int(tx.insert(steps, rung=rung, **whose, **values))
+    dates = {"day": day, "wait_until": _wait_until(tx, rung, day) if day else None}
+    return int(tx.insert(steps, rung=rung, paper=paper, notation=notation, **whose, **dates))
 
 
-def _issued_columns(tx: Change, rung: str, day: date, notation: str) -> dict[str, Any]:
-    """Return a step's day, number and time to answer. A report to the council needs no answer."""
-    last = None if rung == Rung.COUNCIL else Deadlines(tx.connection).due(ANSWER_LIMIT, day).day
-    return {"day": day, "notation": notation, "wait_until": last}
+def _wait_until(tx: Change, rung: str, day: date) -> date | None:
+    """Return the last day for an answer to a step. A report to the council needs no answer."""
+    return None if rung == Rung.COUNCIL else Deadlines(tx.connection).due(ANSWER_LIMIT, day).day
 
 
 def issued(tx: Change, paper: OutgoingPaper) -> None:
@@ -83,7 +90,8 @@ def issued(tx: Change, paper: OutgoingPaper) -> None:
             other.id == step.id and escalation.is_outdated(other) for other in escalation.papers
         ):
             raise UserError("escalation.outdated")
-        tx.update(steps, step.id, **_issued_columns(tx, step.rung, paper.day, paper.notation))
+        wait_until = _wait_until(tx, step.rung, paper.day)
+        tx.update(steps, step.id, day=paper.day, notation=paper.notation, wait_until=wait_until)
         key = f"escalation.notice_{step.rung}"
         facts = {"number": paper.notation, "paper": paper.id}
         notifications.notify_lead(tx.connection, escalation.task, key, tx.now, **facts)

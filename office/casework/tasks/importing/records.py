@@ -54,8 +54,10 @@ def add_old_task(tx: Change, bodies: Bodies, old: OldTask) -> int:
         product=old.product or USUAL_PRODUCT,
         given_on=old.given_on,
     )
-    earlier = {"first_due": old.due, "status": old.status, "remark": old.remark}
-    task = enter(tx, origin, new, **earlier, imported_on=localtime(tx.now).date())
+    today = localtime(tx.now).date()
+    task = enter(
+        tx, origin, new, status=old.status, remark=old.remark, first_due=old.due, imported_on=today
+    )
     for body in helping:
         tx.insert(helpers, task=task, **body._asdict())
     return task

@@ -1,7 +1,6 @@
 """When the lead of a task is reminded of its deadline.
 
-A schedule lists the days before and after the deadline, for the council or for one unit. A step is
-one such day as a number, negative before the deadline.
+A schedule lists the days before and after the deadline, for the council or for one unit.
 """
 
 from collections.abc import Mapping

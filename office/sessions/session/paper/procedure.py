@@ -1,7 +1,6 @@
 """Writes the annexes on votes in series, amendments and the programme's versions.
 
-A series is a set of votes that belong together: on one draft issue by issue, or on a list of drafts
-at once. Each issue or draft is a part.
+Each issue or draft of a series is a part.
 """
 
 from collections.abc import Iterable

@@ -1,7 +1,4 @@
-"""Builds the printed report on questioning: figures, questions, owed answers and promises.
-
-A form is a question handed in in writing, and a promise is a commitment made in an answer.
-"""
+"""Builds the printed report on questioning: figures, questions, owed answers and promises."""
 
 from msgspec.structs import replace
 

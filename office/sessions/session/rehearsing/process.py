@@ -1,7 +1,4 @@
-"""Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files.
-
-A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
-"""
+"""Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files."""
 
 import os
 import re
