@@ -3609,6 +3609,7 @@ export interface Subject {
  * `about` says what it decides. Without it or `repeats`, a first vote under an item is on that
  * item's draft, and one that might repeat a decided matter is refused.
  * Left out, duration and visibility are the council's settings; hands and paper have no clock.
+ * A long title or amendment then gets the time that it takes to read.
  * A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
  */
 export interface PrepareVote {

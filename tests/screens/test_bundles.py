@@ -9,7 +9,7 @@ import pytest
 
 import hatch_build
 
-ROOT = Path(__file__).resolve().parents[1]
+ROOT = Path(__file__).resolve().parents[2]
 pytestmark = pytest.mark.usefixtures("bundled")
 
 SHARED = ("hub/client/", "hub/catalogue/", "node_modules/")

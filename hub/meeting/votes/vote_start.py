@@ -27,6 +27,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Frozen, Rule, Subject, Vote
 from hub.meeting.verifiable.readiness import obstacle
 from hub.meeting.votes.committee import committee_for
+from hub.meeting.votes.reading_time import reading_seconds
 from hub.meeting.votes.remote_hands import places_of
 from hub.meeting.votes.unstated_subjects import unstated_subject
 from hub.meeting.votes.vote_quorum import require_quorum
@@ -45,6 +46,7 @@ class PrepareVote(Command, frozen=True):
     `about` says what it decides. Without it or `repeats`, a first vote under an item is on that
     item's draft, and one that might repeat a decided matter is refused.
     Left out, duration and visibility are the council's settings; hands and paper have no clock.
+    A long title or amendment then gets the time that it takes to read.
     A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
     """
 
@@ -79,6 +81,9 @@ class PrepareVote(Command, frozen=True):
             about=about,
             verifiable=self.verifiable,
         )
+        if self.seconds is None and prepared.seconds:
+            to_read = reading_seconds(meeting, prepared.as_vote(meeting.next_id, meeting.at))
+            prepared = replace(prepared, seconds=min(max(seconds, to_read), MOST_SECONDS))
         return [prepared.checked(meeting)]
 
     def _subject(self, meeting: Meeting) -> Subject | None:

@@ -113,7 +113,8 @@ def with_opening_hour(plan: Plan, opening: str) -> Plan:
     if not plan.sittings or plan.sittings[0].starts != opening[:DAY]:
         return plan
     first, *others = plan.sittings
-    if "chiều" in first.title.lower() and opening[DAY:] < "T12:00":
+    other_half = "chiều" if opening[DAY:] < "T12:00" else "sáng"
+    if other_half in first.title.lower():
         return plan
     return replace(plan, sittings=(replace(first, starts=opening), *others))
 

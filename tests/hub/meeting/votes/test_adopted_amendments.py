@@ -10,9 +10,11 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.views import ViewContext, part_json
+from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_results import AnnulVote
-from tests.hub.meeting.sentences import CHAIR
+from hub.meeting.votes.vote_start import PrepareVote
+from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.votes.amendments_helpers import Draft
 from tests.hub.meeting.voting import AGAINST, PRESENT_80
 
@@ -78,3 +80,17 @@ def test_a_repeat_that_is_never_declared_changes_nothing() -> None:
     world = first_adopted()
     world.opened(repeats=world.vote_id).pressed(PRESENT_80, AGAINST).annulled()
     assert seen(world.after(1).opened(item="3"))["amendments"] == ({"id": world.first},)
+
+
+def test_a_long_amendment_gets_the_time_to_be_read_unless_the_chair_names_one() -> None:
+    world = Draft()
+    long = world.meeting.next_id
+    world.ask(CLERK, ProposeAmendment(item="3", text="x" * 3994, body="Ban Pháp chế"))
+    world.decided(world.first).after(1)
+    assert world.meeting.votes[world.vote_id].seconds == 30
+    world.decided(world.second, in_favour=10).after(1).decided(long).after(1)
+    assert world.meeting.votes[world.vote_id].seconds == 160
+    draft = Subject(kind=SubjectKind.DRAFT)
+    for chosen, expected in ((None, 160), (45, 45)):
+        world.ask(CHAIR, PrepareVote(title="Dự thảo", item="3", about=draft, seconds=chosen))
+        assert seen(world)["seconds"] == expected

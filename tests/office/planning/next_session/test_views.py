@@ -1,6 +1,8 @@
 """One form gives a session that is ready to open."""
 
+import re
 from datetime import date, timedelta
+from html import unescape
 
 import pytest
 from lxml.html import fromstring
@@ -11,12 +13,16 @@ from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Convener
 from hub.meeting.people import Person, Role
+from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.session_changes import SetConvener
+from hub.meeting.state.meeting import Session, Sitting
 from office.council.deadlines.calculator import Deadlines
 from office.council.roster.operations import begin_term, save_list
 from office.council.roster.rules import Delegate, with_role
 from office.kit.changes import change
+from office.kit.tabular.review import KEEP
 from office.planning.next_session.views import PATH
+from office.sessions.session.importing.placement import with_opening_hour
 from tests.office.planning.next_session.helpers import add_term, new_clerk, opened
 from tests.office.secretariat import ONE
 from tests.office.sessions.members.council import BY, SIX, council, words_of
@@ -226,4 +232,17 @@ def test_a_doubtful_line_is_asked_about_before_the_session_is_created(office):
     pasted = "1. Khai mạc\nBí thư nói chuyện\n2. Bế mạc"
     asked = clerk.fill_in(PATH, starts=day_ahead(40), programme=pasted)
     assert "“Bí thư nói chuyện” có phải là một nội dung" in asked.text
-    assert clerk.fill_in(PATH).headers["location"].startswith(TWO)
+    assert "có phải là một nội dung" in clerk.fill_in(PATH).text  # a second press answers nothing
+    (question,) = set(re.findall(r'name="(answer:[^"]+)"', clerk.page))
+    assert clerk.fill_in(PATH, **{unescape(question): KEEP}).headers["location"].startswith(TWO)
+
+
+@pytest.mark.parametrize(
+    ("title", "hour", "starts"),
+    [("Sáng", "T07:30", "T07:30"), ("Sáng", "T16:35", ""), ("Chiều", "T07:30", "")],
+)
+def test_the_opening_hour_fits_its_half_of_the_day(title, hour, starts):
+    day = "2027-03-15"
+    sitting = Sitting(id="1", title=title, starts=day, ends=day)
+    plan = Plan(session=Session(), sittings=(sitting,), items=(), people=())
+    assert with_opening_hour(plan, day + hour).sittings[0].starts == day + starts

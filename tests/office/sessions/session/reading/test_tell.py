@@ -22,7 +22,7 @@ def test_every_problem_has_its_sentence_and_no_sentence_is_left_over(language: s
 
 @pytest.mark.slow
 def test_every_problem_is_raised_somewhere() -> None:
-    folder = Path(rules.__file__).parents[2]
+    folder = Path(rules.__file__).parents[3]
     code = "".join(
         path.read_text(encoding="utf-8")
         for path in folder.rglob("*.py")
