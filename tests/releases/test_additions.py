@@ -185,6 +185,8 @@ def texts(lines):
 
 
 def test_a_brief_keeps_its_hidden_line_answer_and_links(office):
+    office.clerk.open(briefs.PREVIEW)  # it asks for the papers to be read again
+    office.work(briefs.PREPARE.name)
     parts = briefs.brief_of(office)
     assert texts(parts["decisions"])[0].startswith("Tổng mức đầu tư dự kiến là 1.145 tỷ đồng")
     assert [line["aside"] for line in parts["appraisal"]] == ["Chưa ghi trả lời", briefs.ANSWER]

@@ -252,7 +252,7 @@ class Council:
 
 @on_sqlite
 def test_marks_and_verdicts_follow_random_corrections(public):
-    assert len(list(Council(public, 0).run())) == 45
+    assert len(list(Council(public, 0).run())) == 50
 
 
 @on_sqlite

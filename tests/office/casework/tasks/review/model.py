@@ -12,10 +12,12 @@ from hub.meeting.state.host_state import NoteKind
 from office.casework.petitions import store as petitions
 from office.casework.petitions.likeness import lineage
 from office.casework.tasks.giving.tables import instructions
+from office.decisions.opinions.decisions.tables import decisions
 from office.decisions.record.life.tables import links
 from office.decisions.record.resolutions.tables import resolutions
 from office.kit.tabular.cells import format_value
 from office.papers.incoming import book
+from office.papers.outgoing import operations as outgoing
 from office.papers.outgoing.recall import recall
 from office.papers.outgoing.store import find_paper
 from tests.hub.auth.hall import CLERK
@@ -304,4 +306,32 @@ class Promise(Source):
         return "not_kept" if "not_implemented" in statuses or self.shop.today > due else "open"
 
 
-OTHERS = (Conclusion, Resolution, Petition, IncomingPaper, Instruction)
+class WrittenResolution(Source):
+    def create(self):
+        body = {"kind": "standing", "unit": 1, "name": "Thường trực"}
+        asked = {"question": "Về trạm y tế", "about": "", "wording": DEMAND.format(19)}
+        with self.shop.change() as tx:
+            id = tx.insert(decisions, body=body, deadline=tx.now, **asked)
+        self.subject = f"written_resolution:{id}"
+        self.reissue()
+
+    def corrections(self):
+        return [self.annul if self.exists else self.reissue]
+
+    def reissue(self):
+        self.facts = {"number": f"{next(self.numbers)}/NQ-TTHĐND"}
+        with self.shop.change() as tx:
+            self.paper = outgoing.enter(
+                tx, {"series": "resolution", "title": "Về trạm y tế"}, CLERK
+            )
+            outgoing.issue_as_written(tx, self.paper, self.facts["number"], self.shop.today)
+            tx.update(outgoing.outgoing, self.paper, subject=self.subject)
+        self.exists = True
+
+    def annul(self):
+        with self.shop.change() as tx:
+            recall(tx, find_paper(tx.connection, self.paper), "Sai số")
+        self.exists = False
+
+
+OTHERS = (Conclusion, Resolution, WrittenResolution, Petition, IncomingPaper, Instruction)
