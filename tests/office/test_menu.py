@@ -133,7 +133,13 @@ def test_every_action_has_a_link_near_the_menu(office, person):
     ] == []
 
 
-def test_the_architecture_names_every_package():
-    table = (KIT.parents[1] / "ARCHITECTURE.md").read_text().partition("| Menu area")[2]
-    named = set(re.findall(r"`(\w+)`", table.partition("\n\n")[0]))
-    assert named == {file.parent.name for file in KIT.parent.glob("*/__init__.py")} - {"kit"}
+def test_the_architecture_names_every_layer_and_each_layer_its_packages():
+    def packages_in(folder):
+        return {file.parent.name for file in folder.glob("*/__init__.py")}
+
+    architecture = (KIT.parents[1] / "ARCHITECTURE.md").read_text()
+    layers = set(re.findall(r"^  (\w+)/", architecture, re.M))
+    assert layers == packages_in(KIT.parent)
+    for layer in layers - {"kit"}:
+        summary = (KIT.parent / layer / "__init__.py").read_text()
+        assert set(re.findall(r"^- `(\w+)`", summary, re.M)) == packages_in(KIT.parent / layer)
