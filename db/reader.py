@@ -15,10 +15,10 @@ from sqlalchemy import Connection, Engine, Executable, QueuePool, Result, Scalar
 
 from db.postgres import OFFICE_MAX_CONNECTIONS
 
-_current: ContextVar[Reader | None] = ContextVar("reader", default=None)
+_current: ContextVar[ReadConnection | None] = ContextVar("reader", default=None)
 
 
-class Reader:
+class ReadConnection:
     """The reading methods of a `Connection`. It connects when the first of them is called."""
 
     def __init__(self, engine: Engine, thread: int | None = None) -> None:
@@ -86,7 +86,7 @@ def read_scope(engine: Engine) -> Iterator[None]:
     if outer is not None and outer.engine is engine and outer.thread == get_ident():
         yield
         return
-    reader = Reader(engine, get_ident())
+    reader = ReadConnection(engine, get_ident())
     token = _current.set(reader)
     try:
         yield
@@ -96,13 +96,15 @@ def read_scope(engine: Engine) -> Iterator[None]:
         reader.close()
 
 
-def reader_of(engine: Engine) -> Connection:
+def read_connection(engine: Engine) -> Connection:
     """Return the scope's reader. Outside a scope, each statement takes its own connection."""
     reader = _current.get()
-    return cast("Connection", reader if reader and reader.engine is engine else Reader(engine))
+    return cast(
+        "Connection", reader if reader and reader.engine is engine else ReadConnection(engine)
+    )
 
 
-def current_reader() -> Connection | None:
+def current_read_connection() -> Connection | None:
     """Return the scope's reader to code that has no engine, or None outside a scope."""
     return cast("Connection | None", _current.get())
 
@@ -110,7 +112,7 @@ def current_reader() -> Connection | None:
 def read_once[T](connection: Connection, read: Callable[[Connection], T], *tables: Table) -> T:
     """Return `read(connection)`. A scope's reader keeps it until the scope changes a table."""
     reader: object = connection
-    if not isinstance(reader, Reader) or reader.thread is None:
+    if not isinstance(reader, ReadConnection) or reader.thread is None:
         return read(connection)
     if read not in reader.cache:
         reader.cache[read] = read(connection), {table.name for table in tables}

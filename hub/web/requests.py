@@ -11,7 +11,7 @@ from starlette.datastructures import FormData
 from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
-from db.reader import reader_of
+from db.reader import read_connection
 from hub.auth.audit import ActingUser
 from hub.auth.sessions import Session
 from hub.clock import localtime
@@ -78,7 +78,7 @@ class PageRequest(Struct, frozen=True, kw_only=True):
     @property
     def db(self) -> Connection:
         """The request's connection for reading the office's database."""
-        return reader_of(self.site.office)
+        return read_connection(self.site.office)
 
     @property
     def today(self) -> date:

@@ -7,7 +7,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, Engine
 from starlette.responses import RedirectResponse, Response
 
-from db.reader import reader_of
+from db.reader import read_connection
 from hub.auth.limits import address_key
 from hub.catalogue import text
 from hub.clock import localtime
@@ -49,7 +49,7 @@ class PortalRequest(Struct, frozen=True, kw_only=True):
 
     @property
     def db(self) -> Connection:
-        return reader_of(self.portal.office)
+        return read_connection(self.portal.office)
 
     @property
     def today(self) -> date:

@@ -7,7 +7,7 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import Connection, Engine, select
 from sqlalchemy.exc import SQLAlchemyError
 
-from db.reader import reader_of
+from db.reader import read_connection
 from office.kit.council.profile import NO_PROFILE, CouncilLevel, Profile
 from office.kit.council.tables import looks
 
@@ -40,7 +40,7 @@ def load_profile(engine: Engine) -> Profile:
     A sitting in the hall must be able to go on without the office's database.
     """
     with suppress(SQLAlchemyError):
-        _last_read[engine] = read_profile(reader_of(engine))
+        _last_read[engine] = read_profile(read_connection(engine))
     return last_profile(engine)
 
 

@@ -2,7 +2,7 @@
 
 from sqlalchemy import Connection, select, union
 
-from db.reader import current_reader, read_once
+from db.reader import current_read_connection, read_once
 from office.council.maps.tables import villages
 from office.council.places.tables import communes
 from office.kit.council.profile import current_profile
@@ -14,7 +14,7 @@ _NAMES = union(*map(select, (unit.c.name, communes.c.name, communes.c.district, 
 
 def proper_names() -> frozenset[Phrase]:
     """Return the names with and without accents. Outside a page or job, only the provinces."""
-    if (reader := current_reader()) is None:
+    if (reader := current_read_connection()) is None:
         return phrases("provinces")
     return read_once(reader, _read_names, unit, communes, villages)
 

@@ -12,6 +12,7 @@ import pytest
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, AccessTable
 from hub.web.requests import PageRequest
+from office.kit.hooks import Reach
 from office.kit.registry import KIT, slices
 from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
@@ -35,9 +36,8 @@ def test_every_slice_in_the_folders_is_listed_once() -> None:
 
 
 def test_every_slice_with_a_secrecy_hook_is_in_secrecy_slices() -> None:
-    hooks = ("made_secret", "erased", "subjects_erased", "withheld_papers")
     for package, office_slice in zip(SLICES, slices(), strict=True):
-        if any(getattr(office_slice, hook) is not None for hook in hooks):
+        if any(entry.hook.reach is Reach.SECRECY for entry in office_slice.hooks):
             assert package in SECRECY_SLICES
 
 

@@ -4,7 +4,7 @@ import re
 from functools import partial
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -88,7 +88,7 @@ def list_page(request: PageRequest) -> Response:
     query = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
     query = query.order_by(reports.c.id.desc())
     rows, paginator = paginate(request.db, request, query, ROWS, path=REPORTS)
-    plan, form = mail.plan_of(request.db), _plan_form(request)
+    plan, form = mail.plan_of(request.db), _plan_form(request, request.db)
     coming = sorted(mail.coming(request.db, plan, request.today)) if plan else []
     values: dict[str, Any] = {"rows": [*map(_ListedReport.from_row, rows)], "paginator": paginator}
     values |= {"plan": plan, "coming": coming, "names": accounts.names(request.site.auth)}
@@ -153,9 +153,9 @@ def set_plan(request: PageRequest) -> Response:
     return request.redirect(REPORTS) if saved else list_page(request)
 
 
-def _plan_form(request: PageRequest) -> PlanForm:
+def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
     """Return the plan's form. Addresses are required once any report has a day."""
-    plan = mail.plan_of(request.db)
+    plan = mail.plan_of(connection)
     form = PlanForm(request.user.language, request.form or None, plan.as_dict() if plan else None)
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)
     return form

@@ -50,6 +50,7 @@ DECIDED = {
     """,
     "Is private to its person, and of no use without their sign-in": """
         document_note.owner field_visit_device.person file_upload.owner import_draft.owner
+        failed_mail.person
         intake_file.owner job.owner library_import.owner mailbox.person notice.person
         person_phone.person phone_account.person phone_batch.person saved_view.owner
         signing_certificate.person signing_picture.holder task_draft.owner zalo_consent.recipient

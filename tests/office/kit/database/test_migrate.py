@@ -52,7 +52,7 @@ def test_a_generated_migration_makes_what_was_missing(tmp_path):
 
 
 def add_migration(root, name, statement, depends_on=()):
-    file = root / f"{name.replace('/', '/migrations/v')}.py"
+    file = root / "layer" / f"{name.replace('/', '/migrations/v')}.py"
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(
         f"from alembic import op\n{depends_on=}\ndef upgrade(): op.execute({statement!r})"

@@ -22,6 +22,7 @@ from office.decisions.record.archive.record import record_of, write_record
 from office.decisions.record.archive.sealed_events import _extract
 from office.decisions.record.masked_reasons import masked_account
 from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.hub.meeting.voting import with_subject
 from tests.hub.record.records import Recorded, everything
 from tests.office.decisions.record.accounts import account_of
 
@@ -123,7 +124,7 @@ def test_a_reason_with_an_illness_is_withheld_and_its_votes_are_recounted(tmp_pa
     record, why = sitting(), "Đại biểu Lương Gia Bảo đi cấp cứu vì đột quỵ nên bấm nhầm"
     votes = []
     for reason in (None, why):
-        votes.append(vote := record.ask(CLERK, PrepareVote(title="Nghị quyết")))
+        votes.append(vote := record.ask(CLERK, with_subject(PrepareVote(title="Nghị quyết"))))
         record.ask(CHAIR, OpenVote(vote=vote, repeat_reason=reason))
         record.pressed(vote)
         record.over(vote)
