@@ -14,8 +14,15 @@ export function OwnBallot({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.E
   if (!own?.entitled) return null;
   const open = desk.phase.value === "open";
   if (vote.form === "secret" && !session?.host && (open || vote.stage === "prepared")) {
-    const words = own.ballot?.vote === vote.id ? "desk.own_secret_cast" : open ? "desk.own_secret" : "desk.own_secret_ahead";
-    return <div class="own-ballot"><div aria-live="polite"><b>{say("desk.own_ballot", { name: own.name })}:</b> {say(words)}</div></div>;
+    const words =
+      own.ballot?.vote === vote.id ? "desk.own_secret_cast" : open ? "desk.own_secret" : "desk.own_secret_ahead";
+    return (
+      <div class="own-ballot">
+        <div aria-live="polite">
+          <b>{say("desk.own_ballot", { name: own.name })}:</b> {say(words)}
+        </div>
+      </div>
+    );
   }
   if (!open) return null;
   if (session?.host && vote.form === "secret") {

@@ -15,7 +15,9 @@ function earlierResults(f: Facts, vote: VotePart): string[] {
     .map((earlier) => {
       const { id, at, result, tally, title } = earlier;
       const outcome =
-        result && tally ? `${plainVerdict(earlier, result.passed)} ${tally.in_favour}/${result.base}` : say("desk.earlier_declared");
+        result && tally
+          ? `${plainVerdict(earlier, result.passed)} ${tally.in_favour}/${result.base}`
+          : say("desk.earlier_declared");
       const listed = vote.standing?.[id]?.items?.map((item) => bareTitle(itemOf(f, item)?.title ?? title)) ?? [];
       return say("desk.earlier_result_of", {
         drafts: (listed.length > 0 ? listed : [title]).map((name) => `“${name}”`).join(", "),

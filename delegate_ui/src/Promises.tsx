@@ -9,10 +9,17 @@ export function Promises({ promises }: { promises: readonly ShownPromiseShape[] 
   if (promises.length === 0) return null;
   return (
     <section class="list promises">
-      <div class="ph ruled"><h2>{text("words.promises_made")}</h2></div>
+      <div class="ph ruled">
+        <h2>{text("words.promises_made")}</h2>
+      </div>
       <ol>
         {promises.map((promise) => (
-          <li key={promise.id}><b>{promise.body} · {dueWords(promise)}</b><p class="serif">{promise.text}</p></li>
+          <li key={promise.id}>
+            <b>
+              {promise.body} · {dueWords(promise)}
+            </b>
+            <p class="serif">{promise.text}</p>
+          </li>
         ))}
       </ol>
     </section>

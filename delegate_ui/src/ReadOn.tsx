@@ -55,8 +55,16 @@ export function ReadOn(): JSX.Element {
     box?.focus({ preventScroll: true });
   };
   return (
-    <button type="button" class="read-on" ref={key} hidden={height === 0} style={{ height: `${height}px`, marginTop: `${-height}px` }} onClick={readOn}>
-      {say("tablet.read_on")}<Icon name="down" />
+    <button
+      type="button"
+      class="read-on"
+      ref={key}
+      hidden={height === 0}
+      style={{ height: `${height}px`, marginTop: `${-height}px` }}
+      onClick={readOn}
+    >
+      {say("tablet.read_on")}
+      <Icon name="down" />
     </button>
   );
 }

@@ -17,7 +17,8 @@ export interface LeftVote {
 export function leftVoteOf(s: State): string | undefined {
   const pressed = (s.wish ?? s.flight)?.choice;
   if (pressed === undefined) {
-    const due = (s.stand === "open" || s.stand === "interrupted") && s.entitled && !s.superseded && recorded(s) === undefined;
+    const due =
+      (s.stand === "open" || s.stand === "interrupted") && s.entitled && !s.superseded && recorded(s) === undefined;
     return due ? "none" : undefined;
   }
   const press = neverSent(s) ? "unsent" : "sent";

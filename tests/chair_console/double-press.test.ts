@@ -10,7 +10,8 @@ test("the refusal of what was just done is no failure, and any other is", async 
   let now = 0;
   mock.method(performance, "now", () => now);
   let asked = 0;
-  const ask = async () => (asked++ === 0 ? { is: "recorded", number: 1 } : { is: "refused", reason: "speech_over", values: {} });
+  const ask = async () =>
+    asked++ === 0 ? { is: "recorded", number: 1 } : { is: "refused", reason: "speech_over", values: {} };
   const desk = createAsking({ ask, welcome: signal(undefined) } as unknown as Live);
   const fails = async (request: string): Promise<boolean> => {
     await desk.ask({ do: "GiveFloor", request });

@@ -32,7 +32,11 @@ export function Pages({ class: look, since, seconds, now, children }: PagesProps
   });
   return (
     <div class={`w-pages ${look}`}>
-      <div class="w-window"><div class="w-leaves" ref={leaves} style={{ left: `${-100 * page}%` }}>{children}</div></div>
+      <div class="w-window">
+        <div class="w-leaves" ref={leaves} style={{ left: `${-100 * page}%` }}>
+          {children}
+        </div>
+      </div>
       {pages > 1 && <span class="w-page">{sayBallot("ballots.page", { page: page + 1, pages })}</span>}
     </div>
   );

@@ -19,7 +19,9 @@ export function Promises({ picture, now }: SceneProps): JSX.Element {
         <Pages class="w-whole" since={promises[0]?.shown_at ?? 0} now={now}>
           {promises.map((promise) => (
             <article key={promise.id}>
-              <p><b>{unbroken(promise.body)}</b> · <b class="w-gilt">{unbroken(dueWords(promise))}</b></p>
+              <p>
+                <b>{unbroken(promise.body)}</b> · <b class="w-gilt">{unbroken(dueWords(promise))}</b>
+              </p>
               <p class="w-title">{unbroken(promise.text)}</p>
             </article>
           ))}

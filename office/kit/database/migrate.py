@@ -20,7 +20,7 @@ from db.tables import office
 from hub.errors import UserError
 
 ROOT = Path(__file__).parents[2]
-STORED_NAMES = {"petitions.passing": "exchange.passing"}
+STORED_FOLDERS = {("petitions", "passing"): ("exchange", "passing")}
 migrations = Table("office_migration", MetaData(), Column("name", Text, primary_key=True))
 _alembic_lock = Lock()  # `alembic.op` is global to the process
 
@@ -43,8 +43,8 @@ def find_migrations(root: Path = ROOT) -> Mapping[str, Path]:
 
 def _stored_name(folders: tuple[str, ...]) -> str:
     """Return a package's name in the database. It lacks the layer, so the package may move."""
-    name = ".".join(folders if folders[0] == "kit" else folders[1:])
-    return STORED_NAMES.get(name, name)
+    package = folders if folders[0] == "kit" else folders[1:]
+    return ".".join(STORED_FOLDERS.get(package, package))
 
 
 def _sort_key(migration: str) -> tuple[bool, bool, str, str]:

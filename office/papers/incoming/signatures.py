@@ -110,11 +110,11 @@ def renew_reports(
             new = report_on(job.settings, digest)
         except Retry as error:  # one missing file must not hold up the others
             failure = error
-        else:
-            renewal = file.table.update().where(file == digest, outdated).values({report: new})
-            with write(job.office) as connection:
-                if connection.execute(renewal).rowcount and convert(new, Report).unchanged:
-                    cleared(connection, digest)
+            continue
+        renewal = file.table.update().where(file == digest, outdated).values({report: new})
+        with write(job.office) as connection:
+            if connection.execute(renewal).rowcount and convert(new, Report).unchanged:
+                cleared(connection, digest)
         job.progress(done, len(digests))
     if failure:
         raise failure

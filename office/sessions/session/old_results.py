@@ -27,15 +27,15 @@ def notify_once(
     with job.office.connect() as connection:
         notified = set(connection.scalars(select(notice.c.link).filter_by(key=key)))
     for number, meeting in _suspect_meetings(job, is_suspect):
-        pages = {
-            link: roles for link, roles in check(number, meeting).items() if link not in notified
-        }
+        readers = [
+            (person.id, link)
+            for link, roles in check(number, meeting).items()
+            for person in meeting.people.values()
+            if link not in notified and any(role in roles for role in person.roles)
+        ]
         with write(job.office) as connection:
-            for link, roles in pages.items():
-                for person in meeting.people.values():
-                    if any(role in roles for role in person.roles):
-                        name = meeting.session.name
-                        notify(connection, person.id, key, job.now, link=link, session=name)
+            for person, link in readers:
+                notify(connection, person, key, job.now, link=link, session=meeting.session.name)
 
 
 def _suspect_meetings(

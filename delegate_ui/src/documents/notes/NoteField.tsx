@@ -37,7 +37,9 @@ export function NoteField({ id, limit, saved, save, unsaved, setUnsaved, fieldRe
       {unsaved !== undefined && (
         <>
           <p role="alert">{say("notebook.longest")}</p>
-          <Key icon="close" onPress={() => setUnsaved(undefined)}>{say("notebook.discard")}</Key>
+          <Key icon="close" onPress={() => setUnsaved(undefined)}>
+            {say("notebook.discard")}
+          </Key>
         </>
       )}
     </>

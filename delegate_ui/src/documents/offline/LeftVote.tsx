@@ -12,7 +12,10 @@ function sentences({ press, choice }: Left): readonly [string, string] {
   const unrecorded = text("words.ballot_unrecorded");
   // A secret choice is written nowhere, so the reload has lost it.
   if (choice === undefined) return [unrecorded, say(press === "sent" ? "offline.vote_check" : "offline.vote_again")];
-  const hint = press === "sent" ? `${text("words.ballot_unanswered_hint")} ${say("offline.vote_raise_hand")}` : text("words.ballot_unrecorded_hint");
+  const hint =
+    press === "sent"
+      ? `${text("words.ballot_unanswered_hint")} ${say("offline.vote_raise_hand")}`
+      : text("words.ballot_unrecorded_hint");
   return [`${unrecorded}: ${text(`words.${choice}`)}`, hint];
 }
 
@@ -23,7 +26,10 @@ export function LeftVote(): JSX.Element | null {
   return (
     <div class="of-vote" role="alert">
       <Icon name="danger" />
-      <div><b>{bold}</b><p>{hint}</p></div>
+      <div>
+        <b>{bold}</b>
+        <p>{hint}</p>
+      </div>
     </div>
   );
 }

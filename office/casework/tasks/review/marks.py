@@ -7,7 +7,7 @@ columns are the task's marks.
 
 from collections.abc import Container
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict
 
 from sqlalchemy import ColumnElement, Connection
 
@@ -51,7 +51,14 @@ def outdated(
     return updates
 
 
-def citation_of(passage: Passage) -> TaskColumns:
+class Citation(TypedDict):
+    """The columns with which a task cites its source."""
+
+    source_title: str
+    source_path: str
+
+
+def citation_of(passage: Passage) -> Citation:
     return {"source_title": passage.origin.source_title, "source_path": passage.origin.source_path}
 
 
@@ -65,7 +72,7 @@ def _marks_for(task: Task, state: SourceState, *, is_new: bool) -> TaskColumns:
     seen = task.source_seen or (current if is_new else _infer_seen(task, state, state.passage))
     changes = changes_of(task, state, seen)
     if changes == [SourceChange.NAME] and _got_first_number(task, state.passage):
-        return {"source_seen": current, "source_change": "", **citation_of(state.passage)}
+        return TaskColumns(source_seen=current, source_change="", **citation_of(state.passage))
     return {"source_seen": seen, "source_change": changes[0] if changes else "", "source_kept": ""}
 
 

@@ -102,16 +102,16 @@ def update(tx: Change, task: Task, state: SourceState, terms: TaskTerms) -> None
     id = task.id
     lead = Body(**Directory(tx.connection).body(terms.lead))
     changes = changes_of(task, state, task.source_seen)
-    values: store.TaskColumns = {
-        "quote": terms.quote,
-        "title": terms.title,
-        "amount": terms.amount,
-        "amount_of": terms.amount_of,
-        "source_seen": state.snapshot.encode(),
-        "source_kept": "",
-        "source_change": "",
+    values = store.TaskColumns(
+        quote=terms.quote,
+        title=terms.title,
+        amount=terms.amount,
+        amount_of=terms.amount_of,
+        source_seen=state.snapshot.encode(),
+        source_kept="",
+        source_change="",
         **citation_of(state.passage),
-    }
+    )
     if terms.due != task.due:
         basis = text("vi", "giving.by_source", name=state.passage.origin.source_title)
         values["due"], values["due_basis"] = terms.due, basis

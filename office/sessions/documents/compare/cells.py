@@ -112,12 +112,15 @@ def _cells_by_word(pages: Pages) -> Mapping[tuple[int, int], Cell]:
             size = _rows_of_head(rows)
             head = [words for row in rows[:size] for words in row] or head
             for row in rows[size:]:
-                for words in row:
-                    top = min(other[0].top for other in row)
-                    column = _column_name(words, row, head)
-                    cell = Cell(_row_name(row), column, words[0].page, top)
-                    cells |= {(word.page, word.index): cell for word in words}
+                cells.update(_cells_of_row(row, head))
     return cells
+
+
+def _cells_of_row(row: Row, head: Row) -> Iterator[tuple[tuple[int, int], Cell]]:
+    top = min(words[0].top for words in row)
+    for words in row:
+        cell = Cell(_row_name(row), _column_name(words, row, head), words[0].page, top)
+        yield from (((word.page, word.index), cell) for word in words)
 
 
 def _tables(page: Sequence[Words]) -> Iterator[list[Row]]:

@@ -67,6 +67,7 @@ DECIDED = {
         legal_finding.reviewer letter_step.signer outgoing_paper.drafter outgoing_paper.kept_by
         outgoing_paper.signer phone_account.holder phone_item.holder portal_look.tested_by
         proceedings_survey.hosts reception_day.host reception_entry.host resolution.signer
+        sent_event.host
         session_draft.submitter supervision.overseer supervision_proposal.overseer
         supervision_proposal.proposer task_explanation.given_by voter_meeting_invitation.sender
         written_question.respondent
