@@ -20,7 +20,9 @@ from db.tables import office
 from hub.errors import UserError
 
 ROOT = Path(__file__).parents[2]
-STORED_FOLDERS = {("petitions", "passing"): ("exchange", "passing")}
+STORED_FOLDERS: dict[tuple[str, ...], tuple[str, ...]] = {
+    ("petitions", "passing"): ("exchange", "passing")
+}
 migrations = Table("office_migration", MetaData(), Column("name", Text, primary_key=True))
 _alembic_lock = Lock()  # `alembic.op` is global to the process
 

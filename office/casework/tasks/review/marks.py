@@ -72,7 +72,13 @@ def _marks_for(task: Task, state: SourceState, *, is_new: bool) -> TaskColumns:
     seen = task.source_seen or (current if is_new else _infer_seen(task, state, state.passage))
     changes = changes_of(task, state, seen)
     if changes == [SourceChange.NAME] and _got_first_number(task, state.passage):
-        return TaskColumns(source_seen=current, source_change="", **citation_of(state.passage))
+        origin = state.passage.origin
+        return {
+            "source_seen": current,
+            "source_change": "",
+            "source_title": origin.source_title,
+            "source_path": origin.source_path,
+        }
     return {"source_seen": seen, "source_change": changes[0] if changes else "", "source_kept": ""}
 
 

@@ -14,7 +14,7 @@ from office.casework.tasks import notifications, operations, store
 from office.casework.tasks.giving.suggestions import Proposer
 from office.casework.tasks.giving.tables import drafts
 from office.casework.tasks.permissions import decides
-from office.casework.tasks.review.marks import changes_of, citation_of
+from office.casework.tasks.review.marks import changes_of
 from office.casework.tasks.review.rules import closest
 from office.casework.tasks.review.sources import Sources, SourceState
 from office.casework.tasks.rules import Source, SourceChange
@@ -110,7 +110,8 @@ def update(tx: Change, task: Task, state: SourceState, terms: TaskTerms) -> None
         source_seen=state.snapshot.encode(),
         source_kept="",
         source_change="",
-        **citation_of(state.passage),
+        source_title=state.passage.origin.source_title,
+        source_path=state.passage.origin.source_path,
     )
     if terms.due != task.due:
         basis = text("vi", "giving.by_source", name=state.passage.origin.source_title)
