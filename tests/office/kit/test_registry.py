@@ -73,7 +73,7 @@ def test_a_slice_that_cannot_read_its_tables_takes_no_other_with_it(
 
     entry = Entry(Area.FOLLOW_UP, "doors.account", "/account", count=read)
     both = (Slice(entries=[entry], today=read, search=[ListSearch("", read)]), *slices())
-    for module in ("today.views", "kit.search.views", "kit.navigation"):
+    for module in ("home.today.views", "kit.search.views", "kit.navigation"):
         monkeypatch.setattr(f"office.{module}.active_slices", lambda: both)
     house.app.router.routes[:0] = office_routes()
     guest = house.signed_in(ADMIN, Door.DESK)
