@@ -10,7 +10,7 @@ from contextlib import closing
 from datetime import date
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import event, select
 
 import hub.clock
 from db.engine import OFFICE_FILE, write
@@ -172,3 +172,13 @@ def test_a_query_for_each_row_is_noticed(readers, monkeypatch):
     monkeypatch.setattr(ListPage, "_read", read_one_by_one)
     assert growing_queries(*readers, "/office/guests")
     assert growing_queries(*readers, "/office/feedback")  # its page is full without the twins
+
+
+@pytest.mark.slow
+def test_today_reads_through_one_connection(readers):
+    few, _ = readers
+    few.queries("/office")
+    taken = []
+    event.listen(few.house.site.office, "checkout", lambda *_: taken.append(1))
+    few.queries("/office")
+    assert len(taken) == 3  # the guard reads the departures and the roster before the page

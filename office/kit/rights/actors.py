@@ -18,6 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.reader import read_connection, read_scope
 from hub.auth.posts import Post, PostRole
 from hub.clock import localtime
 from hub.meeting.people import Role
@@ -85,8 +86,8 @@ def people_in_units(
 def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
     """Return a person's posts for the access check of pages, or none if the database fails."""
     try:
-        with office.connect() as connection:
-            return actor(connection, person, now).posts
+        with read_scope(office):
+            return actor(read_connection(office), person, now).posts
     except SQLAlchemyError:
         log.warning("posts could not be read")
         return ()

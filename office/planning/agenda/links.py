@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Connection, ScalarSelect, or_, select
 
+from db.reader import read_connection
 from hub.meeting.agenda.programme import DropItem
 from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.schedule import Schedule, Timing
@@ -101,10 +102,8 @@ def removable_placements(request: PageRequest, *prefixes: str) -> list[Placement
 
 def _placements(site: Site, condition: ColumnElement[bool]) -> list[Placement]:
     """Return the linked items that are on an agenda and whose links meet the condition."""
-    with site.office.connect() as connection:
-        stored = fetch_all(
-            connection, AgendaLink, select(links).where(condition).order_by(links.c.id)
-        )
+    query = select(links).where(condition).order_by(links.c.id)
+    stored = fetch_all(read_connection(site.office), AgendaLink, query)
     schedule = site.sessions.schedule()
     found = [
         Placement(link.subject, link.session, schedule.names[link.session], item, link.wording)

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import chunked
+from db.reader import read_connection
 from hub.catalogue import LANGUAGES
 from hub.web.requests import PageRequest
 from hub.web.users import Site
@@ -76,8 +77,8 @@ def forget_choice(tx: Change, key: str) -> None:
 def _collect(query: CalendarQuery) -> list[CalendarEntry]:
     """Return the entries of all active slices, in the order of their start."""
     hooks = implementations_of(CALENDAR_ENTRIES)
-    with query.site.office.connect() as connection:
-        entries = [entry for hook in hooks for entry in hook(connection, query)]
+    connection = read_connection(query.site.office)
+    entries = [entry for hook in hooks for entry in hook(connection, query)]
     return sorted(entries, key=lambda entry: (entry.starts, entry.key))
 
 
@@ -88,14 +89,14 @@ def _with_choices(query: CalendarQuery) -> list[CalendarEntry]:
     always read in Vietnamese.
     """
     entries = {entry.key: entry for entry in _collect(replace(query, language=LANGUAGES[0]))}
-    with query.site.office.connect() as connection:
-        chosen = [
-            choice
-            for keys in chunked(list(entries))
-            for choice in fetch_all(
-                connection, AudienceChoice, select(choices).where(choices.c.entry.in_(keys))
-            )
-        ]
+    connection = read_connection(query.site.office)
+    chosen = [
+        choice
+        for keys in chunked(list(entries))
+        for choice in fetch_all(
+            connection, AudienceChoice, select(choices).where(choices.c.entry.in_(keys))
+        )
+    ]
     for choice in chosen:
         entry = entries[choice.entry]
         is_same_wording = choice.wording == wording_of(entry)

@@ -28,12 +28,11 @@ def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
     site = request.site
     language = request.user.language
     schedule = site.sessions.schedule()
-    with site.office.connect() as connection:
-        rosters = {
-            number: roster
-            for number in numbers
-            if (roster := following.roster_for(connection, schedule, number, request.today))
-        }
+    rosters = {
+        number: roster
+        for number in numbers
+        if (roster := following.roster_for(request.db, schedule, number, request.today))
+    }
     for number, roster in rosters.items():
         if not request.user.roles_in(number) & READERS or following.followed_roster(site, number):
             continue
