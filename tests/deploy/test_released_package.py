@@ -37,6 +37,9 @@ from tests.deploy.package_helpers import (
     SECONDS,
     Layers,
     booted,
+    deb,
+    debian,
+    disk,
     run,
     sessions,
     wait_for,
@@ -50,6 +53,8 @@ from tests.hub.served import PatientScreen
 from tests.office.sessions.documents.pipeline.samples import PROSE, pdf_of
 from tests.support.places import Place
 from tests.support.servers import wait_until
+
+__all__ = ["deb", "debian", "disk"]
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 

@@ -14,10 +14,12 @@ from lxml import html
 
 from tests.office.papers.paperwork import in_word
 from tests.releases import steps
-from tests.releases.lifecycle_helpers import KINDS, ON_LETTERS, exception_for
+from tests.releases.lifecycle_helpers import KINDS, ON_LETTERS, exception_for, unread_scans
 from tests.releases.papers_helpers import council_at
 from tests.releases.writing.kinds import list_kinds
 from tests.support.machine import needs
+
+__all__ = ["unread_scans"]
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

@@ -18,10 +18,13 @@ from tests.office.oversight.supervision.helpers import (
     plan,
     said,
     send,
+    shop,
 )
 from tests.office.papers.paperwork.corrections_helpers import begin
 from tests.office.papers.paperwork.in_word import answer, edited, questions, upload
 from tests.office.papers.paperwork.issuing import issue_paper, last_edition, submit_paper
+
+__all__ = ["shop"]
 
 pytestmark = pytest.mark.slow
 SUBJECT = "supervision:1:notice"
