@@ -74,7 +74,8 @@ function commandOf(f: Facts, draft: Draft, from: VotePart | undefined, question:
   const repeats = from?.repeats;
   const outsideItems = item === undefined && repeats === undefined ? ({ kind: "motion" } as const) : undefined;
   const about = mayChooseSubject(f, from, question) ? subjectOf(f, draft) : question?.about ?? from?.about ?? outsideItems;
-  const timed = isTimed(draft.form);
+  // The usual time is left to the hub, which allows more for a long text.
+  const timed = isTimed(draft.form) && (from !== undefined || draft.seconds !== f.desk?.preparing.seconds);
   return {
     do: "PrepareVote", title: draft.title.trim(), ...formOf(draft.form), rule: draft.rule, visibility: draft.visibility,
     ...(timed ? { seconds: draft.seconds } : {}), ...(item === undefined ? {} : { item }), ...(repeats === undefined ? {} : { repeats }),
