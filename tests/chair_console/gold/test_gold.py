@@ -11,7 +11,7 @@ from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME, decided_ahead
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemStage, SubjectKind, VoteStage
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import THE_DRAFT, Vote
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
 from nghitruong.demo.story import demonstration_plan
 from office.sessions.session.reading import read_session
@@ -36,8 +36,9 @@ def judge(meeting: Meeting, voted: set[str], handed_out: frozenset[str] = frozen
         one for one in votes if one.about != THE_PROGRAMME or (one.result and one.result.passed)
     ]
     assert Counter(item for vote in votes for item in drafts(meeting, vote)) == Counter(voted)
+    of_its_item = SubjectKind.DRAFT, SubjectKind.RELIEF
     once = [
-        (one.about, one.item if one.about == THE_DRAFT else None)  # a draft is named by its item
+        (one.about, one.item if one.is_about(*of_its_item) else None)
         for one in votes
         if one.about and one.about.kind is not SubjectKind.PROCEDURE
     ]
