@@ -204,9 +204,9 @@ def test_letters_keep_their_first_limit_and_their_secrets(street, year):
 
 @pytest.mark.slow
 def test_an_incoming_paper_keeps_its_first_deadline(street, year):
-    def amend(paper: int, act=book.amend, *more, **values) -> None:
+    def amend(paper: int, act=book.amend, **values) -> None:
         with street.change() as tx:
-            act(tx, book.read_paper(tx.connection, paper), *more, **values)
+            act(tx, book.read_paper(tx.connection, paper), **values)
 
     paper = {"sender": "Sở", "title": "Ngân sách", "arrived": street.today}
     with street.change() as tx:
@@ -220,7 +220,9 @@ def test_an_incoming_paper_keeps_its_first_deadline(street, year):
     amend(
         moved,
         book.assign,
-        {"assignee": "", "handler": "Hoa", "due": street.today + DAY},
+        assignee="",
+        handler="Hoa",
+        due=street.today + DAY,
     )
     amend(moved, state="done", outcome="Đã trả lời")
     amend(good, note="Sửa sau")
